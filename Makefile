@@ -4,9 +4,9 @@ API_PORT ?= 6443
 DATA ?= .data
 VENV := .venv
 PY := $(VENV)/bin/python
-WITH_LEDGER := $(if $(LEDGER),--ledger="$(LEDGER)")
-RESUMABLE := $(PY) -m tests.support.tools.resume $(if $(RESUME),--resume="$(RESUME)")
-PYTEST := $(PY) -m pytest -q -n auto --dist loadfile --no-loadscope-reorder $(if $(SHARD),--shard=$(SHARD)) $(WITH_LEDGER)
+# A test that runs make must not inherit the options of this one.
+PYTEST := MAKEFLAGS= $(PY) -m pytest -q -n auto
+BY_FILE := --dist loadfile --no-loadscope-reorder
 WITH_TOOLS = PATH="$(CURDIR)/$(VENV)/test-tools/bin:$$PATH"
 JS_CHECKS := tests/lint/node_modules/.package-lock.json
 TEMPLATES = $$(find templates -name '*.html')
@@ -16,12 +16,10 @@ BROWSER_TOOLS := $(VENV)/browser-tools
 WITH_PLAY := $(filter-out 0,$(PLAY))
 PLAY_OPTIONS = $(if $(WITH_PLAY),--play) $(if $(EXERCISES),--exercises $(EXERCISES)) $(if $(LABS),--labs="$$LABS") $(if $(filter-out 0,$(REUSE_PROOFS)),--reuse-proofs)
 export DATA PYTHON
-# A test that runs make must not inherit the ledger.
-unexport LEDGER
 # Byte code, and the assertions pytest rewrites, are kept: made anew by each worker they take a tenth of the fast tests.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: help run setup-run site setup wheel check-wheels test test-long durations test-system test-selected test-browsers test-tools test-fast scenarios soak soak-tests histories compare compare-faults compare-nodes lint lint-js node format types bench bench-ui bench-class bench-lesson bench-overload bench-sizing bench-node-loss bench-neighbors bench-lecture bench-peer bench-release bench-growth bench-week profile assets messages docs pictures incidents scenes check clean
+.PHONY: help run setup-run site setup wheel check-wheels test test-rest test-browsers test-tools soak histories compare compare-faults compare-nodes lint lint-js node format bench bench-ui bench-class bench-lesson bench-overload bench-sizing bench-node-loss bench-neighbors bench-lecture bench-peer bench-release bench-growth bench-week profile assets messages docs pictures incidents scenes check clean
 
 ##@ Run
 
@@ -69,9 +67,6 @@ $(JS_CHECKS): tests/lint/package-lock.json | node
 	@$(WITH_TOOLS) npm ci --prefix tests/lint --ignore-scripts --no-audit --no-fund --loglevel error
 	@touch $@
 
-types: setup ## check types only
-	@$(VENV)/bin/mypy
-
 messages: setup ## extract the UI strings into the translation catalogs, and compile them
 	@$(PY) -m tools.docs.messages
 
@@ -97,55 +92,37 @@ wheel: setup ## build the wheel into dist/
 
 ##@ Test
 
-test: setup ## run the quick tests of every package and a real instance; needs only Python
-	@$(PYTEST) --suite=quick --maxprocesses 3
+# Importing the other test files would take longer than most of these tests.
+test: setup ## run the quick tests; needs only Python
+	@$(PYTEST) $(BY_FILE) --maxprocesses 3 -m "quick and not system and not soak" $$(grep -rlw --include='test_*.py' mark.quick tests)
 
-check: setup ## run lint and all tests, require complete translations, and record their costs; resumes at the same commit, or after a fix with RESUME=ID
-	@CHECK_TRANSLATIONS=1 $(RESUMABLE) check lint test test-long test-system
+# Lint and the downloads would leave cores idle, so they run beside the quick tests.
+check: setup ## run lint and all tests except the soak, as CI does
+	@status=0; \
+	  $(MAKE) --no-print-directory --keep-going --jobs test test-tools lint || status=$$?; \
+	  $(MAKE) --no-print-directory test-rest || status=$$?; \
+	  exit $$status
+
+test-rest: test-tools $(JS_CHECKS)
+	@$(PYTEST) $(BY_FILE) -m "(not quick or system) and not soak"
+	@$(PY) -m tests.support.system.recordings
+
+soak: test-tools $(if $(TESTS),,histories) ## run more seeds, sizes and sweeps (all, or TESTS=path); takes hours
+	@$(PYTEST) --dist worksteal -m soak $(TESTS)
+
+test-tools: node
+	@$(PY) -m tests.support.tools.install
 
 check-wheels: setup ## check that every run-time dependency has a wheel for each supported platform (queries the package index)
 	@bin/check-wheels $(VENV)
-
-test-long: setup ## run the other tests that need only Python (all, or one part such as SHARD=1/3)
-	@$(PYTEST) --suite=long
-
-test-system: test-tools $(JS_CHECKS) ## run the tests that need other programs: browsers, kubectl, Helm, Node.js, PostgreSQL, nginx and namespaces
-	@$(PYTEST) --suite=system
-	@$(PY) -m tests.support.system.recordings
-
-test-selected: test-tools $(JS_CHECKS) ## run the part of test-long and test-system that CI selects at this commit, and list the rest
-	@status=0; \
-	  $(PYTEST) --suite=long --selected || status=$$?; \
-	  $(PYTEST) --suite=system --selected || status=$$?; \
-	  $(PY) -m tests.support.tools.selection && $(PY) -m tests.support.system.recordings && exit $$status
-
-durations: test-tools $(JS_CHECKS) ## run all tests and record each file's cost, which divides `test` from `test-long`
-	@$(PYTEST) --record-durations -m "not system and not translation"
-	@$(PYTEST) --record-durations --suite=system
 
 test-browsers: setup ## run a smoke test of the dashboard and an exported demo in Firefox and WebKit (both, or BROWSERS="…"); not part of CI
 	@$(PY) -m tests.support.tools.install Firefox geckodriver WebKit Xvfb xauth nginx
 	@test -d $(BROWSER_TOOLS)/selenium || $(PY) -m pip install --quiet --target $(BROWSER_TOOLS) selenium==4.55.0
 	@$(WITH_TOOLS) PYTHONPATH=$(BROWSER_TOOLS) xvfb-run --auto-servernum --server-args="-screen 0 2000x1300x24" $(PY) -m tests.support.browsers $(BROWSERS)
 
-test-tools: setup ## install the programs of the system tests into .venv/test-tools, and name those that need root
-	@$(PY) -m tests.support.tools.install
-
-test-fast: setup ## run only the fast tests: no processes, browsers, long scenarios or fuzzing
-	@$(PY) -m pytest -q -n 2 --dist loadfile -m "not slow and not long and not system and not translation"
-
-scenarios: setup ## run the scenario transcripts; REWRITE=1 updates their expected output
-	@$(PY) -m pytest -q tests/e2e/scenarios tests/kubernetes/etcd/test_transcripts.py $(if $(REWRITE),--rewrite)
-
-soak: test-tools ## run the histories, run the randomized tests with more seeds (SEEDS=20000), kill processes 100 times on each database, and play every lab in a browser; resumes like check
-	@$(RESUMABLE) soak histories soak-tests
-
-soak-tests: test-tools ## run the soak without the histories
-	@SOAK=1 SEEDS=$(or $(SEEDS),20000) $(PY) -m pytest -q -n auto $(WITH_LEDGER) tests/kubernetes/etcd/test_simulation.py tests/kubernetes/apiserver/test_linearizability.py tests/teaching/drills/test_proofs_*.py \
-	  $$(grep -rl '^from tests.support.soak import' tests --include='test_*.py')
-
 histories: setup ## run seeded histories of whole clusters with random faults: a range (HISTORIES=0-999), or one seed step by step
-	@$(PY) -m tests.support.histories $(HISTORIES) $(OPTIONS) $(WITH_LEDGER)
+	@$(PY) -m tests.support.histories $(HISTORIES) $(OPTIONS)
 
 compare: setup ## compare API responses and kubectl sequences with a real, disposable cluster (PEER=its kubeconfig)
 	@PATH="$(abspath $(VENV))/test-tools/bin:$$PATH" $(PY) -m tests.support.compare "$(or $(PEER),$(error Set PEER to the path of a kubeconfig))" $(OPTIONS)

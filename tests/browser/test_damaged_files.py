@@ -10,7 +10,7 @@ from tests.support.site.play import play_folder
 from tests.support.web.dashboard.fixtures import browser
 
 __all__ = ["browser", "host", "play_folder", "tab"]
-pytestmark = [pytest.mark.slow, pytest.mark.system]
+pytestmark = pytest.mark.system
 
 OUTER_PAGE = ("start.js", "verify.js", "manifest.json", "messages.js", "page.css", "sw.js", "static/locale/de.js")
 ASSETS = ("pyodide/pyodide.mjs", "static/css/cards.css")

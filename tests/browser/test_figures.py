@@ -14,7 +14,7 @@ from tests.support.site.play import play_folder
 from tests.support.web.dashboard.fixtures import browser
 
 __all__ = ["article", "browser", "host", "play_folder"]
-pytestmark = [pytest.mark.slow, pytest.mark.system]
+pytestmark = pytest.mark.system
 
 FIRST_STEP = "From Docker to Kubernetes"
 PREVIEW_BYTES_MAX = 300_000

@@ -14,7 +14,7 @@ from tests.support.web.dashboard.fixtures import browser
 from tools.site.play.manifest import encode_manifest
 
 __all__ = ["browser", "host", "play_folder", "tab"]
-pytestmark = [pytest.mark.slow, pytest.mark.system]
+pytestmark = pytest.mark.system
 
 FIRST_STEP = "From Docker to Kubernetes"
 MANIFEST = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: linked}\ndata: {text: '<img src=x> Grüße'}\n"

@@ -12,7 +12,7 @@ from tests.support.site.play import play_folder
 from tests.support.web.dashboard.fixtures import browser
 
 __all__ = ["browser", "host", "play_folder", "tab"]
-pytestmark = [pytest.mark.slow, pytest.mark.system]
+pytestmark = pytest.mark.system
 
 FIRST_STEP = "From Docker to Kubernetes"
 COUNT_PERSISTS = "StorageManager.prototype.persist = async () => (window.persists = (window.persists ?? 0) + 1)"

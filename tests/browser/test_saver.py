@@ -13,7 +13,6 @@ import pytest
 from tests.support.play_tab import FORM, ROOT, open_tab, snapshot
 
 __all__ = ["open_tab", "snapshot"]
-pytestmark = pytest.mark.slow
 
 CLUSTER = "/clusters/basics-pods"
 FILES = "SELECT CAST(content AS TEXT) FROM core_homefile WHERE path = ?"

@@ -8,7 +8,6 @@ import pytest
 
 from tests.support.machine import ROOT
 
-pytestmark = pytest.mark.long
 STORIES = (
     "exec_and_watch interrupt_without_quorum time_travel lab_step two_requests_for_one_set_up drill_check demo fix "
     "fix_for_call"

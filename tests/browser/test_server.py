@@ -23,7 +23,6 @@ from tests.support.play_tab import FORM, ROOT, SITE, offered_without, open_tab, 
 from tools.site.play.node import WEB
 
 __all__ = ["open_tab", "snapshot"]
-pytestmark = pytest.mark.slow
 
 ADDRESS = re.compile(r'\s(href|src|action|formaction|hx-get|hx-post|data-[\w-]+)="([^"]*)"')
 POD = "{apiVersion: v1, kind: Pod, metadata: {name: tea}, spec: {containers: [{name: web, image: 'nginx:1.27'}]}}"

@@ -13,7 +13,7 @@ from tests.support.machine import ROOT
 from tests.support.without_libraries import imported
 from tests.support.world import World
 
-pytestmark = [pytest.mark.django_db, pytest.mark.long]
+pytestmark = pytest.mark.django_db
 
 SAVE_TOKEN = "kubectl create configmap {} --from-literal t=$(kubectl create token default)"
 USE_TOKEN = "kubectl auth whoami --token $(kubectl get configmap {} -o jsonpath={{.data.t}})"

@@ -32,7 +32,7 @@ from core.teaching.classes.grading import scores
 from tests.support.teaching.classroom.people import student_in
 from tests.support.upgrade.clusters import FIXTURES
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 LAB = "labs/week-1/pods/lab.yaml"
 

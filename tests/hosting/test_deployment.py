@@ -25,7 +25,7 @@ from tests.support.machine import Machine, eventually
 from tests.support.ports import free_port
 from tests.support.scaleout import postgres
 
-pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.timeout(600)]
+pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
 
 MIB = 1 << 20
 GZIP = {"Content-Type": "application/gzip"}

@@ -24,7 +24,7 @@ from tools.docs.cli import _own_arguments, parsers
 from tools.site.__main__ import build, new_parser
 from tools.site.folder import BuildError
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 WRITERS = {
     "backup file": ("backup out", "out"),

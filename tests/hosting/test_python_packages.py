@@ -10,7 +10,6 @@ import pytest
 from core.hosting import python_packages
 from core.hosting.python_packages import ensure_importable
 
-pytestmark = pytest.mark.slow
 WHEEL = {
     "teapot.py": "",
     "teapot-1.dist-info/METADATA": "Metadata-Version: 2.1\nName: teapot\nVersion: 1\n",

@@ -15,7 +15,7 @@ from core.teaching.classes.class_settings import courses
 from core.teaching.classes.enrollment import roster
 from core.teaching.exercise_format.loading.registry import lab_named
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 MIB = 1 << 20
 

@@ -78,7 +78,6 @@ def environment(request: pytest.FixtureRequest) -> Iterator[dict[str, str]]:
         yield machine.environment
 
 
-@pytest.mark.slow
 def test_one_process_runs_a_step_and_another_continues_after_a_kill(environment: dict[str, str]) -> None:
     with ExitStack() as stack:
 
@@ -102,7 +101,6 @@ def test_one_process_runs_a_step_and_another_continues_after_a_kill(environment:
         assert [each.stdout.readline() for each in (second, third)] == [b"done 0\n"] * 2
 
 
-@pytest.mark.slow
 def test_a_migration_that_is_killed_before_its_record_can_run_again(environment: dict[str, str]) -> None:
     command = [sys.executable, "manage.py", "shell", "--no-imports", "-c", KILLED_MIGRATION]
     assert subprocess.check_output(command, cwd=ROOT, env=environment).split() == [b"True"] * 3

@@ -20,7 +20,7 @@ from tests.support.builders import make_service
 from tests.support.kubernetes.apiserver.objects import config_map, pod
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def watched(**options: Any) -> World:

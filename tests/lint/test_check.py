@@ -7,7 +7,7 @@ import pytest
 
 from tests.support.machine import ROOT
 
-pytestmark = [pytest.mark.slow, pytest.mark.system]
+pytestmark = pytest.mark.system
 
 CHECKED = "// @ts-check\n"
 

@@ -29,7 +29,6 @@ def test_only_valid_options_become_variables(line, variables):
     assert options.as_variables(line.split()) == variables
 
 
-@pytest.mark.slow
 def test_up_with_options_loads_django_once(tmp_path):
     (tmp_path / "empty").mkdir()
     (tmp_path / "link").symlink_to("empty")
@@ -40,7 +39,6 @@ def test_up_with_options_loads_django_once(tmp_path):
     assert errors.count(" cluster_viz.secrets\n") == 1
 
 
-@pytest.mark.slow
 def test_help_does_not_load_the_web_server():
     done = run_with_imports("--help")
     assert "kubeconfig" in done.stdout

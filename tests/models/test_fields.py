@@ -21,7 +21,7 @@ from tests.support.world import World
 TRICKY = st.lists(st.sampled_from(["\0", "\x1a", "\\", "u0000", "u001a", "NUL", "SUB", '"', "ü"])).map("".join)
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_every_json_column_has_the_same_field_type():
     fields = [field for model in apps.get_app_config("core").get_models() for field in model._meta.fields]
     assert [str(field) for field in fields if type(field) is models.JSONField] == [], "use core.models.fields.JSONField"

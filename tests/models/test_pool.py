@@ -16,7 +16,7 @@ from core.lib.instance.environment import database_url
 from tests.support.machine import eventually
 from tests.support.scaleout import postgres
 
-pytestmark = [pytest.mark.slow, pytest.mark.system]
+pytestmark = pytest.mark.system
 
 
 def query(sql: str) -> object:

@@ -34,7 +34,7 @@ def blocking_names(source):
     return set(filter(BLOCKING.fullmatch, (imported.get(first, first) + dot + rest for first, dot, rest in parts)))
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_only_the_installed_product_starts_threads_or_sleeps():
     modules = {".".join(path.relative_to(ROOT).with_suffix("").parts): path for path in ROOT.glob("core/**/*.py")}
     found = {name for name, path in modules.items() if blocking_names(path.read_text())}

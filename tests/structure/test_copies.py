@@ -10,8 +10,6 @@ import pytest
 
 from tests.support.structure.code import ROOT, bare, statements
 
-pytestmark = pytest.mark.long
-
 SENTENCE = re.compile(r"(\S*[A-Za-z]{2}\S*\s+){4}")  # at least five words
 GIVEN = re.compile(r"system:[a-z:-]+[a-z]|([a-z0-9-]+\.)*(kubernetes|k8s)\.io/(?!v\d)[\w./-]+")
 NODES_MIN = 30  # of a function's syntax tree; what is smaller is not worth a name

@@ -4,11 +4,7 @@ import ast
 import re
 from pathlib import Path
 
-import pytest
-
 from tests.support.structure.code import statements
-
-pytestmark = pytest.mark.long
 
 ROOT = Path(__file__).resolve().parent.parent.parent
 FILES = [

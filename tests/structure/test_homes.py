@@ -12,8 +12,6 @@ import pytest
 
 from tests.support.structure.code import pieces, program
 
-pytestmark = pytest.mark.long
-
 
 class Rule(NamedTuple):
     """`why` says what goes wrong with two; `besides`, who speaks of the same for a reason. Both names begin paths."""

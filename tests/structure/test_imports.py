@@ -5,8 +5,6 @@ from graphlib import TopologicalSorter
 import pytest
 from grimp import build_graph
 
-pytestmark = pytest.mark.long
-
 PACKAGES = ("core", "cluster_viz")
 
 

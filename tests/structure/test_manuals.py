@@ -7,7 +7,7 @@ from tools.docs import script_commands
 from tools.docs.packages import CORE, ROOT, manual_of
 from tools.docs.written import WRITTEN
 
-pytestmark = pytest.mark.consistency
+pytestmark = pytest.mark.quick
 
 FOLDERS = sorted(path.parent for path in CORE.rglob("__init__.py") if path.parent.name != "migrations")
 

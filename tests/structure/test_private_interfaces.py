@@ -31,7 +31,7 @@ def private_names(sources):
     return {name for name in used - defined if re.match(r"_[^_]", name)}, inherited
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_each_private_name_is_in_the_table():
     section = (ROOT / "docs/internals/extending.md").read_text().split("## Private interfaces")[1].split("\n## ")[0]
     listed = set(re.findall(r"`(_\w+)`", section))

@@ -13,8 +13,6 @@ from core.teaching.kinds import kinds, paths_of
 from core.teaching.upgrade.steps import ORDER as UPGRADE_STEPS
 from tests.support.structure.code import statements
 
-pytestmark = pytest.mark.long
-
 ROOT = Path(__file__).resolve().parent.parent.parent
 PROGRAM = [
     path for folder in ("core", "cluster_viz", "tools", "bench") for path in sorted((ROOT / folder).rglob("*.py"))

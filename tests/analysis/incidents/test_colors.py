@@ -17,7 +17,7 @@ from tests.support.traffic import failures
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
 
-pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.system, pytest.mark.django_db(transaction=True)]
 DRAWN = ("node/", "pod/", "service/")
 
 

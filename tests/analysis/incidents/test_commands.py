@@ -7,7 +7,7 @@ from core.analysis.incidents.story import story_of
 from tests.support.analysis.why.outlook import inject, web_cluster
 from tests.support.traffic.clusters import kubectl, view_of
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 NODE = ("kubectl get nodes", "kubectl describe node worker-1")
 LEASES = "kubectl get leases -n kube-system"
 

@@ -15,7 +15,7 @@ from tests.support.analysis.why.outlook import get
 from tests.support.traffic.clusters import kubectl
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 CNI, MANIFEST = "/etc/cni/net.d/10-cluster-viz.conflist", manifest("kube-scheduler")
 
 

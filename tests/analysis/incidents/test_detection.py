@@ -7,7 +7,7 @@ from tests.support.analysis.why.outlook import web_cluster
 from tests.support.builders import make_pod
 from tests.support.traffic.clusters import kubectl
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.mark.parametrize("kind", ["StatefulSet", "DaemonSet"])

@@ -16,7 +16,7 @@ from tests.support.linux.kernel.load.shop import change
 from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @played_once

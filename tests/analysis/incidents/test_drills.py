@@ -8,7 +8,7 @@ from core.teaching.exercise_format.loading.registry import lab_named
 from tests.support.analysis.incidents.readers import agreed_incidents
 from tests.support.world import START, World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.mark.parametrize(

@@ -10,7 +10,7 @@ from tests.support.analysis.why.outlook import get, inject
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 PROBED = (
     "image: busybox:1.36, command: [sh, -c, 'touch /tmp/ready; sleep 9999'], env: [{name: DB_TYPE, value: mysql}], "

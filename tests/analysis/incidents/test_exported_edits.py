@@ -13,7 +13,7 @@ from tests.support.traffic.clusters import kubectl
 from tests.support.web.dashboard.recorded_site import in_virtual_time
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def export(world: World) -> bytes:

@@ -20,7 +20,7 @@ from tests.support.builders import make_pod
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 CONTROL, SCHEDULER = "control-plane-1", manifest("kube-scheduler")
 TYPO = f"sed -i s/--kubeconfig/--kubekonfig/ {SCHEDULER}"
 RESTART = "systemctl restart kubelet"

@@ -19,7 +19,7 @@ from tests.support.terminal.kubectl.cli.comparison import comparing
 from tests.support.traffic.clusters import view_of
 from tests.support.web.dashboard.recorded_site import in_virtual_time
 
-pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.system, pytest.mark.django_db(transaction=True)]
 
 
 async def run_in_shell(world, commands, home):

@@ -26,7 +26,7 @@ from tests.support.terminal.kubectl.virtual import client_of
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def result_in(world, **changed):
@@ -34,7 +34,6 @@ def result_in(world, **changed):
     return find_fix_inline(view, replace(incidents(view)[0], **changed))
 
 
-@pytest.mark.slow
 def test_why_prints_the_fix_and_changes_nothing():
     world = play(base(), *cases.TWO_FAULTS, "run a --image=busybox -- false", 30)
     Cluster.objects.update(paused=True, clock_base=world.now)

@@ -7,7 +7,7 @@ from tests.support.analysis.incidents.mistakes import MISTAKES, run_mistake
 from tests.support.analysis.incidents.readers import agreed_incidents
 from tests.support.analysis.incidents.report import columns_of, restores_service
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.mark.parametrize(

@@ -11,7 +11,7 @@ from tests.support.linux.kernel.load.shop import change, shop
 from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.mark.parametrize(

@@ -11,7 +11,7 @@ from core.terminal.workstation.virtual_shell import VirtualShell
 from tests.support.analysis.incidents.readers import causes
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 RESTART_DNS = "k rollout restart -n kube-system deployment coredns"
 
 

@@ -9,7 +9,7 @@ from core.simulator.jobs.runner import state_of
 from tests.support.analysis.incidents.fix_cases import LATENT, base, play
 from tests.support.traffic.clusters import view_of
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def test_the_rollout_that_revealed_a_broken_configmap_is_not_confirmed():

@@ -8,7 +8,7 @@ from tests.support.analysis.why.outlook import inject
 from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 SELECTOR = """patch service wiki -p '{"spec": {"selector": {"app": "%s"}}}'"""
 PORT = """patch service wiki -p '{"spec": {"ports": [{"port": 80, "targetPort": %s}]}}'"""

@@ -25,7 +25,7 @@ from tests.support.traffic.clusters import view_of
 from tests.support.web.dashboard.recorded_site import in_virtual_time
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 SEEN = "outlook.json?seen=45"
 
 

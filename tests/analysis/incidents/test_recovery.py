@@ -6,7 +6,7 @@ from core.analysis.incidents.grouping import incidents
 from tests.support.linux.kernel.load.shop import shop
 from tests.support.traffic.clusters import kubectl, view_of
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def test_a_caller_that_recovers_after_its_dependency_keeps_the_cause():

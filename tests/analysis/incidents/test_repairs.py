@@ -23,7 +23,7 @@ from tests.support.traffic import failures
 from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 BAD = "--image=nginx:nope-x"
 WEB = "object/deployments.apps/default/web"

@@ -17,7 +17,7 @@ from tests.support.terminal.kubectl.virtual import run_kubectl
 from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def patch(target: str, **body: Any) -> str:

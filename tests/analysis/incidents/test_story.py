@@ -17,7 +17,7 @@ from tests.support.traffic.clusters import add_client, kubectl, view_of
 from tests.support.web.dashboard.recorded_site import in_virtual_time
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 POD_NAME = r"\w+-\w{8,10}-\w{5}\b"
 
 

@@ -13,7 +13,7 @@ from tests.support.traffic import failures
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def bad_release(world: World) -> None:

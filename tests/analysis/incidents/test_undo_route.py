@@ -9,7 +9,7 @@ from tests.support.linux.kernel.load.shop import change, shop
 from tests.support.traffic.clusters import kubectl
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def test_undoing_the_creation_of_a_harmful_job_deletes_its_pods():

@@ -25,7 +25,7 @@ from tests.support.gaps.cases import case_of, play
 from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 WEB = "object/deployments.apps/default/web"
 MANAGER, SCHEDULER = "kill controller-manager", "pause scheduler"
 KUBELET, RUNTIME, PROXY = (f"kill {kind}/worker-1" for kind in ("kubelet", "runtime", "kube-proxy"))

@@ -23,7 +23,6 @@ from tests.support.hostile.generators import stored_objects
 from tests.support.hostile.lives import batches, create_all, delete_all, start
 from tests.support.hostile.samples import STORED
 from tests.support.traffic.clusters import kubectl, view_of
-from tests.support.translations import required_translations
 from tests.support.web.dashboard.scene import scene
 from tests.support.world import World
 
@@ -35,7 +34,7 @@ def values(view):
     return {each.source.value: (each.state, each.actual) for each in references_of(view, Kind.VARIABLE, Kind.MOUNT)}
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_the_generator_covers_every_kind():
     found = references(application())
     assert [each for each in found if each.state != State.MET] == []
@@ -52,7 +51,7 @@ def test_a_mistake_breaks_its_kind_and_shows_both_ends(mistake):
         assert wrong in f"{each.desired} {each.message}"
         assert each.missing or each.found
         with speaking("de"):
-            assert required_translations({each.message} & {each.reason}) == []
+            assert each.message != each.reason
 
 
 @pytest.mark.parametrize(
@@ -170,7 +169,6 @@ def test_selectors_do_not_compare_each_service_with_each_of_1000_pods(monkeypatc
     assert len(reads) < 10_000
 
 
-@pytest.mark.long
 def test_any_stored_object_has_references_with_a_reason():
     world = start("any")
     for resource in STORED:

@@ -16,7 +16,7 @@ from tests.support.analysis.resilience.designs import (
     store,
 )
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 APP = "Deployment"
 SINGLE = {"spec.replicas": 1}

@@ -10,7 +10,7 @@ from core.web.reports.document import html
 from tests.support.analysis.resilience.designs import DISK, avoidable, named, report_of, server
 from tests.support.analysis.resilience.objects import GRACEFUL, service, workload
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 RECREATE = {"type": "Recreate"}
 

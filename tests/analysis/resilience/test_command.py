@@ -127,7 +127,6 @@ def shell(tmp_path):
     assert list(scratch.iterdir()) == []
 
 
-@pytest.mark.slow
 @pytest.mark.system
 def test_the_tutorial_prints_what_it_shows(shell):
     output = ""
@@ -142,7 +141,6 @@ def test_the_tutorial_prints_what_it_shows(shell):
     assert "replicas" in (shell["cwd"] / "report.html").read_text()
 
 
-@pytest.mark.slow
 def test_ctrl_c_after_the_first_row_ends_every_process(shell):
     number = signal.SIGINT
     command = [sys.executable, ROOT / "manage.py", "resilience", "docs/examples/web"]

@@ -6,7 +6,7 @@ from core.analysis.resilience.advice import trials
 from tests.support.analysis.resilience.designs import DISK, changed, named, report_of
 from tests.support.analysis.resilience.objects import GRACEFUL, service, workload
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 DATABASE = [
     workload(

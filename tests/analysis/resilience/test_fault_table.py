@@ -18,7 +18,7 @@ from core.analysis.resilience.table import WORKERS_MAX, Table
 from core.analysis.resilience.verdicts import row_of
 from tests.support.analysis.resilience.objects import GRACEFUL, PROBE, WEB, manifests, service, workload
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def report_of(objects, faults, nodes=DEFAULT_NODES, **descriptions):

@@ -12,7 +12,7 @@ from core.analysis.resilience.verdicts import row_of
 from tests.support.analysis.resilience.designs import DISK
 from tests.support.analysis.resilience.objects import GRACEFUL, PROBE, WEB, manifests, service, workload
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 FRONT, DB, MEMBERS = "Deployment/default/web", "Deployment/default/db", "StatefulSet/default/db"
 CALLS = {FRONT: ("default/db",)}

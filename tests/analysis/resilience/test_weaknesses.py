@@ -22,7 +22,7 @@ from tests.support.analysis.resilience.designs import (
     text_of,
 )
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 APP, STORE, BUDGET, SCALER = "Deployment", "StatefulSet", "PodDisruptionBudget", "HorizontalPodAutoscaler"
 PROBE, HOOK, LIVENESS = (f"{CONTAINER}.{name}" for name in ("readinessProbe", "lifecycle.preStop", "livenessProbe"))

@@ -24,7 +24,7 @@ from core.simulator.jobs.runner import state_of
 from tests.support.analysis.resilience.inputs.samples import deployed, manifest, read, web
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 SLOW = """readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 40}
         lifecycle: {preStop: {sleep: {seconds: 5}}}"""

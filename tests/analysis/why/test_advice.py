@@ -9,7 +9,7 @@ from tests.support.analysis.why.outlook import get
 from tests.support.analysis.why.typed_calls import typed
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 CURL = "curl -m2 -H 'Host: wiki.example' 198.51.100.1/docs"
 MOUNT = "volumeMounts: [{name: v, mountPath: /srv}]"

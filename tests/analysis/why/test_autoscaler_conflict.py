@@ -6,7 +6,7 @@ from tests.support.analysis.incidents.readers import agreed_incidents
 from tests.support.analysis.why.outlook import web_cluster
 from tests.support.traffic.clusters import kubectl
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def test_the_explanation_names_all_three_although_the_controller_names_two():

@@ -11,7 +11,7 @@ from tests.support.analysis.incidents.readers import why
 from tests.support.analysis.why.lookups import GATEWAY_API, INSTALL_GATEWAYS, binding, role, route, run, staged
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 PASSWORD, ENCODED = "sesame", "c2VzYW1l"
 SHOP, APP = "k create ns shop", "k create sa app"

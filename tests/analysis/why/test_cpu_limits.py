@@ -11,7 +11,7 @@ from tests.support.linux.kernel.load.shop import change, fault, set_env
 from tests.support.traffic.clusters import kubectl
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def deployed(description, **fields):

@@ -16,7 +16,7 @@ from tests.support.analysis.why.lookups import binding, gateway, role, route, st
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 SHOP, APP = "k create ns shop; k create ns staging", "k create sa app"
 QUICK = "terminationGracePeriodSeconds: 1"

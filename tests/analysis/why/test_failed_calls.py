@@ -13,7 +13,7 @@ from tests.support.analysis.why.phrases import expected_phrases
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 SAMPLES = []
 WEB = "k create deploy web --image=nginx:1.27; k expose deploy web --port 80"
 READER = "k run a --image=bitnami/kubectl --command -- sh -c 'while sleep 9; do kubectl get deploy; done'"

@@ -15,7 +15,7 @@ from tests.support.linux.programs.node.shell import on_workstation
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 WEB, EXPOSE = workload("Deployment", "web"), "expose deploy web --port=80"
 OPTIONAL = {"name": "MAIL_HOST", "valueFrom": {"configMapKeyRef": {"name": "mail", "key": "host", "optional": True}}}
 NEEDS_HOST = "echo MAIL_HOST is missing; exit 1"

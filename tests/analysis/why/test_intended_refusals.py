@@ -9,7 +9,7 @@ from tests.support.analysis.why import servers
 from tests.support.analysis.why.lookups import binding, cluster, deployment, env, policy, role, run, staged, text_of
 from tests.support.traffic.clusters import view_of
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 ACCOUNT = {"serviceAccountName": "app"}
 SLEEP = {"command": ["sleep", "1d"]}

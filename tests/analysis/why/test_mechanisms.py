@@ -17,7 +17,7 @@ from tests.support.linux.kernel.load.shop import change, fault, scale, shop
 from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def test_a_default_priority_class_is_named_for_the_preemptions_that_it_causes():

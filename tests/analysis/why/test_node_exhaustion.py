@@ -9,7 +9,7 @@ from tests.support.analysis.incidents.readers import why
 from tests.support.analysis.why.outlook import inject
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def test_both_shortages_of_addresses_say_what_ends_them():

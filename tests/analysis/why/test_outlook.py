@@ -13,7 +13,7 @@ from tests.support.linux.kernel.load.shop import shop
 from tests.support.web.dashboard.demo import moment_of
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def line(world: World) -> str:

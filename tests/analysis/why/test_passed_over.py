@@ -38,7 +38,7 @@ from tests.support.analysis.why.quotations import is_quoted
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 HOST = {"host": "a.example"}
 OUTSIDE = "curl -f -m2 -H 'Host: a.example' 198.51.100.1"

@@ -14,7 +14,7 @@ from tests.support.analysis.incidents.corrections import agreed_proposal, apply,
 from tests.support.analysis.incidents.manifests import claim, manifest, service, workload
 from tests.support.traffic.clusters import view_of
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 REDIS, ALPINE = "image: 'redis:7'", "image: alpine"
 POSTGRES = "image: 'postgres:16'"

@@ -18,7 +18,7 @@ from tests.support.analysis.why.servers import (
 )
 from tests.support.traffic.clusters import view_of
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.mark.parametrize("kind", ["readinessProbe", "livenessProbe"])

@@ -21,7 +21,7 @@ from tests.support.simulator.engine.faults import fault
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 WEB = "k create deploy web --image=nginx:1.27; k expose deploy web --port 80"
 CLIENT = "k run client --image=curlimages/curl --command -- sleep 9999"
 CURL = "k exec client -- curl -k -m2"

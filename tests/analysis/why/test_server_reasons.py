@@ -34,7 +34,7 @@ from tests.support.analysis.why.servers import (
 )
 from tests.support.traffic.clusters import view_of
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 READ_ONLY_WRITER = script(
     "writer", "while true; do date > /html/index.html; sleep 5; done", mount("/html", readOnly=True)
 )

@@ -23,7 +23,7 @@ from tests.support.analysis.why.servers import (
     typed_failure,
 )
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 SITE = "server { listen 80; location /api { return 200 ok; } }"
 POD_NAME = {"downwardAPI": {"items": [{"path": "pod", "fieldRef": {"fieldPath": "metadata.name"}}]}}

@@ -25,7 +25,7 @@ from tests.support.volumes import make_claim, make_class
 from tests.support.web.dashboard.demo import moment_of, working_world
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def fault(verb: str, target: str, peer: str = "") -> Callable[[World], object]:

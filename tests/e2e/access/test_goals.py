@@ -18,7 +18,6 @@ from core.teaching.parsing.fields import BadLab
 from core.teaching.scripts.virtual_cluster import START
 from tests.support.access.workarounds import OPEN_POLICY, OWN_ADMIN_ROLE
 from tests.support.teaching.labs.drills.verdicts import drill_in, verdicts
-from tests.support.translations import required_translations
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -50,7 +49,7 @@ def test_solution(name, case):
         assert fnmatchcase(reason or verdict.problems[0], Template(case["reason"]).substitute(values))
         with speaking("de"):
             english = {"the", "new", "every", "external"} & set(translate_noted(reason).split())
-            assert required_translations(english) == [], translate_noted(reason)
+            assert list(english) == [], translate_noted(reason)
 
 
 def test_a_run_stores_the_snapshot_only_for_access_goals(tmp_path):

@@ -104,7 +104,6 @@ def test_a_drill_hides_the_matrices(query):
 
 
 @pytest.mark.system
-@pytest.mark.slow
 def test_the_keyboard_leads_to_a_policy_and_the_focus_survives_an_update():
     world = blocked_database()
     responses = responses_of(world, "", "matrix.json")
@@ -133,7 +132,6 @@ def test_the_keyboard_leads_to_a_policy_and_the_focus_survives_an_update():
 
 
 @pytest.mark.system
-@pytest.mark.slow
 def test_all_columns_fit_a_pane_beside_the_editor():
     world = blocked_database()
     for name in ("debug", "metrics", "monitor"):
@@ -154,7 +152,6 @@ def test_all_columns_fit_a_pane_beside_the_editor():
 
 
 @pytest.mark.system
-@pytest.mark.slow
 def test_a_highlighted_policy_outlines_the_cells_that_it_allows():
     world = blocked_database()
     rule = '{"from":[{"ipBlock":{"cidr":"192.0.2.7/32"}}],"ports":[{"port":80}]}'
@@ -173,7 +170,6 @@ def test_a_highlighted_policy_outlines_the_cells_that_it_allows():
 
 
 @pytest.mark.system
-@pytest.mark.slow
 def test_a_matrix_clips_no_name_that_fits():
     world = blocked_database()
     kubectl(world, "create role reader --verb=list --resource=pods")

@@ -11,7 +11,7 @@ from tests.support.analysis.by_hand_runs import (
 )
 from tests.support.soak import cases
 
-pytestmark = [pytest.mark.django_db, pytest.mark.long]
+pytestmark = pytest.mark.django_db
 LAYOUTS = ("managed", "kubeadm")
 
 

@@ -16,7 +16,7 @@ from tests.support.teaching.labs.saving_demos import omissions, played, save
 
 __all__ = ["no_background_jobs", "redis"]
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.mark.parametrize("encoding", ENCODINGS)

@@ -10,7 +10,7 @@ from tests.support.fields.steps import observe
 from tests.support.fields.table import CASES, choices_in, object_of, variant
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 
 def mismatches(case, output):

@@ -11,7 +11,6 @@ from tests.support.simulator.engine.streams.inline import with_pods
 from tests.support.simulator.engine.streams.requests import say, sh
 
 __all__ = ["api", "live", "threads"]
-pytestmark = pytest.mark.long
 
 STATUSES = {
     "Pod": {"message": "written"},

@@ -13,13 +13,14 @@ from tests.support.analysis.why.asked import asked
 from tests.support.gaps.cases import DEPLOYMENTS, JOBS, NAMES, NODE, SERVICES, Case, drawn_cases, heal, play
 from tests.support.gaps.feed import open_gaps
 from tests.support.gaps.oracle import State, Undone, app_of, state_of, undone_work
-from tests.support.soak import cases
+from tests.support.soak import sweep
 from tests.support.web.dashboard.demo import moment_of
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
-CASES = {str(case): case for seed in cases(2, 40) for case in drawn_cases(seed)}
+CASES = {str(case): case for seed in range(40) for case in drawn_cases(seed)}
+CHECKED = [str(case) for seed in range(2) for case in drawn_cases(seed)]
 LOOPS = {"binding": "scheduler", "start": "kubelet", "stop": "kubelet", "endpoints": "endpoint-slice"}
 ROUTING = ("endpoints", "rules")
 PROMISES = {
@@ -38,8 +39,9 @@ PROMISES = {
 }
 
 
-@pytest.mark.parametrize("case", CASES.values(), ids=CASES)
-def test_undone_work_is_listed_and_explained_until_the_part_is_back(case: Case) -> None:
+@pytest.mark.parametrize("name", sweep(CASES, CHECKED))
+def test_undone_work_is_listed_and_explained_until_the_part_is_back(name: str) -> None:
+    case = CASES[name]
     world = play(case)
     address = address_of(case.change.resource, Key("default", case.change.name))
     before, gaps, chain = state_of(world), open_gaps(world), ask(moment_of(world), address)

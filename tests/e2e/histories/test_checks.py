@@ -11,7 +11,7 @@ from core.lib.kube.node_pools import NODE_POOLS
 from tests.support.histories import checks
 from tests.support.histories.history import Violation, history_of
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def web(state):

@@ -10,7 +10,7 @@ from tests.support.histories.instance import Kill
 from tests.support.histories.operations import WEIGHTS, change_pool
 from tests.support.soak import cases
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def play(seed):
@@ -51,7 +51,7 @@ def test_a_cluster_converges_after_every_operation():
         history.verify()
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_histories_draw_every_verb():
     assert {verb for _, verb in faults.FAULTS} == set(VERBS)
     assert set(faults.ARGUMENTS) == set(VERBS)

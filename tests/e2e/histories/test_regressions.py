@@ -6,7 +6,7 @@ from core.lib.kube.storage import mounted_on
 from tests.support.histories import healing, operations
 from tests.support.histories.history import history_of
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 MANAGED, KUBEADM = 0, 3  # seeds whose clusters have three etcd members
 

@@ -9,8 +9,6 @@ from core.linux.kernel.limits import BURST_UNITS, RUN_UNITS_MAX, UNITS_PER_SECON
 from core.linux.kernel.usage import declared_millis
 from tests.support.linux.kernel.node import Node
 
-pytestmark = pytest.mark.long
-
 SECONDS = 30
 
 

@@ -12,7 +12,7 @@ from tests.support.hostile.lives import EXTREMES, Failed, ask, batches, create_a
 from tests.support.hostile.samples import CONTAINER, NAMESPACE, POD, STORED, sample
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 MOST, NINES = 2**63 - 1, "9" * 4301
 MARK = "cluster-viz.dev/"

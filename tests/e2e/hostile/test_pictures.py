@@ -13,7 +13,7 @@ from tests.support.hostile.pictures import panels, picture, position
 from tests.support.hostile.samples import STORED, sample
 from tests.support.hostile.unusual_objects import AMOUNTS, ODD
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture(autouse=True)

@@ -11,8 +11,6 @@ from core.lib.kube.errors import ApiError
 from tests.support.hostile.generators import stored_objects
 from tests.support.hostile.samples import STORED, sample
 
-pytestmark = pytest.mark.long
-
 
 @pytest.mark.parametrize("resource", STORED)
 def test_rules_answer_whatever_conforms(resource: str) -> None:

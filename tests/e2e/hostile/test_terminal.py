@@ -306,7 +306,7 @@ def test_accepted_words_mean_the_same_when_they_are_parsed_again(words: list[str
         assert parse_command(command.words) == command
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_every_flag_that_sounds_like_a_path_is_resolved() -> None:
     flags = {flag.name for verb in VERBS for flag in flags_of(verb).values()}
     assert {name for name in flags if name.endswith(("file", "filename", "dir", "directory", "path"))} <= {

@@ -9,26 +9,27 @@ from core.simulator.processes.sizing import CAN_SHARE_PORTS
 from tests.support.kills.cycles import run_kills
 from tests.support.machine import Machine
 from tests.support.scaleout import migrate, postgres
-from tests.support.soak import IS_SOAK
+from tests.support.soak import in_soak
 
 pytestmark = [
-    pytest.mark.slow,
     pytest.mark.timeout(3600),  # each wait has its own, shorter limit
     pytest.mark.filterwarnings("ignore::ResourceWarning"),  # `ssl` can leak a socket that is reset before its handshake
 ]
 
-KILLS = 100 if IS_SOAK else 5
+KILLS = [5, in_soak(100)]
 OPTIONS = "--no-demo", "--web-processes", "2" if CAN_SHARE_PORTS else "1"
 
 
-def test_kills_lose_nothing_on_sqlite():
+@pytest.mark.parametrize("kills", KILLS)
+def test_kills_lose_nothing_on_sqlite(kills):
     with Machine(*OPTIONS) as machine:
-        run_kills(machine, KILLS)
+        run_kills(machine, kills)
 
 
 @pytest.mark.system
-def test_kills_lose_nothing_on_postgresql():
+@pytest.mark.parametrize("kills", KILLS)
+def test_kills_lose_nothing_on_postgresql(kills):
     with tempfile.TemporaryDirectory() as folder, postgres(Path(folder)) as url:
         migrate(url)
         with Machine(*OPTIONS, environment={"DATABASE_URL": url}) as machine:
-            run_kills(machine, KILLS)
+            run_kills(machine, kills)

@@ -11,7 +11,7 @@ from tests.support.readers.states import mixed_workloads, with_sparse_statuses
 from tests.support.soak import cases
 from tests.support.web.dashboard.hand import kubectl
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 DEPLOYMENTS, JOBS = "deployments.apps", "jobs.batch"
 

@@ -10,10 +10,10 @@ from core.simulator.engine.creation import clusters
 from core.web.dashboard.inspect.registry import PANELS
 from tests.support.readers.readers import CLUSTER_ROUTES, Readers
 from tests.support.readers.states import STATES
-from tests.support.soak import IS_SOAK
+from tests.support.soak import sweep
 from tests.support.world import START
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 SAMPLE = (
     "new-shop-kubeadm",
@@ -42,7 +42,7 @@ def read(name):
     return readers.succeeded
 
 
-@pytest.mark.parametrize("name", ["sample", *(STATES if IS_SOAK else [QUICK])])
+@pytest.mark.parametrize("name", ["sample", *sweep(STATES, [QUICK])])
 def test_every_reader_works(name, wall_clock, settings):
     settings.HELM = "/nonexistent/helm"  # two tasks require it, but no reader runs it
     wall_clock.time = START

@@ -38,7 +38,7 @@ from tests.support.traffic.clusters import view_of
 from tests.support.world import World
 
 __all__ = ["plant"]
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def start(world, *pods):

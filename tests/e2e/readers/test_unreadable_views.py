@@ -38,7 +38,7 @@ from tests.support.web.dashboard.recorder import Recorder
 from tests.support.world import played_once
 
 __all__ = ["plant"]
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 NOTICE_OF_POD = f"Pod default/odd: {unreadable.EXPLANATION}"
 

@@ -26,11 +26,10 @@ from tests.support.hostile.wired_cluster import (
 )
 from tests.support.readers.readers import Readers
 from tests.support.readers.states import paused
-from tests.support.soak import IS_SOAK
 from tests.support.web.dashboard.hand import kubectl
 from tests.support.world import START
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 SEED, COUNT = int(os.environ.get("SEED", "0")), int(os.environ.get("VARIANTS", "60"))
 PER_CLUSTER = 200
@@ -107,8 +106,7 @@ def test_random_variants(reference):
     print(f"{count} variants of seed {SEED}: no errors")
 
 
-if IS_SOAK:
-
-    @pytest.mark.parametrize("part", range(PARTS))
-    def test_all_variants(reference, part):
-        check(list(valid_variants(reference, shuffled_variants(reference)[part::PARTS])), reference)
+@pytest.mark.soak
+@pytest.mark.parametrize("part", range(PARTS))
+def test_all_variants(reference, part):
+    check(list(valid_variants(reference, shuffled_variants(reference)[part::PARTS])), reference)

@@ -7,8 +7,6 @@ import pytest
 from tests.support.scenarios import commands, transcript
 from tests.support.scenarios.files import scenario_files
 
-pytestmark = pytest.mark.long
-
 FILES = scenario_files("*.txt")
 
 

@@ -4,14 +4,11 @@ import os
 import subprocess
 import sys
 
-import pytest
-
 from core.web.dashboard import gallery
 from tests.support.machine import ROOT
 from tests.support.site import links
 
 
-@pytest.mark.slow
 def test_the_checks_need_no_django_settings():
     environment = {name: value for name, value in os.environ.items() if name != "DJANGO_SETTINGS_MODULE"}
     command = [sys.executable, "-c", "import tests.support.site.playing"]

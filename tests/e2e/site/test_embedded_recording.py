@@ -11,7 +11,7 @@ from tests.support.browser.host import hosting
 from tests.support.chromium import chromium
 from tests.support.machine import ROOT
 
-pytestmark = [pytest.mark.slow, pytest.mark.system]
+pytestmark = pytest.mark.system
 
 SCRIPT = "# Short\n# One scene.\n\n> cluster --members 1 --workers 1\n\n> run 1s\n# It runs.\n"
 

@@ -7,7 +7,7 @@ import pytest
 from core.teaching.catalog import CATALOG
 from core.web.dashboard.manual.files import attachment_names, page_names, path_of
 
-pytestmark = pytest.mark.consistency
+pytestmark = pytest.mark.quick
 
 REPAIR = r"^== repair.*((?:\n(?!==).*)*)"
 NAMED_DRILLS = {

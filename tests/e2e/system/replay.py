@@ -20,7 +20,7 @@ from core.lib.kube.resources import find_by_kind
 from tests.support.machine import Machine, eventually
 from tests.support.system.recordings import FILES, TOOL
 
-pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.timeout(900)]
+pytestmark = [pytest.mark.system, pytest.mark.timeout(900)]
 
 OLD_HISTORY = (
     20  # seconds spent on making history old: most of a minute is needed for it to be forgotten, elsewhere tested

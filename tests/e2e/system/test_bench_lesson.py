@@ -17,7 +17,7 @@ from tests.support.chromium import chromium
 from tests.support.machine import Machine, eventually
 from tests.support.web.dashboard.idle_page import IdlePage
 
-pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 
 
 @pytest.fixture(scope="module")

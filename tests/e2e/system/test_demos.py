@@ -7,7 +7,7 @@ from tests.support.machine import Machine
 from tests.support.system.demos import present
 from tests.support.teaching.labs.script_lines import PASSING, demo_text
 
-pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 
 
 def test_lines_mean_the_same_on_a_live_cluster(tmp_path):

@@ -5,7 +5,7 @@ import pytest
 from tests.support.machine import ClusterClient, Machine, eventually
 from tests.support.system import guestbook
 
-pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 
 
 @pytest.fixture

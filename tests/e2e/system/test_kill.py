@@ -6,7 +6,7 @@ from bench.manifests import deployment
 from tests.support.kills.victims import BEAT, REDIS, WEB, WORKER, kill
 from tests.support.machine import Machine, eventually
 
-pytestmark = [pytest.mark.slow, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.timeout(300)
 
 
 @pytest.mark.parametrize("victim", [WORKER, REDIS, BEAT, WEB])

@@ -13,7 +13,7 @@ from tests.support.machine import eventually
 from tests.support.system.terminal import open_terminal, run
 from tests.support.teaching.labs.catalog import SERVER_SCRIPTS
 
-pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 
 FINDING = re.compile(r'<li class="(open|passed|wrong)">\s*([^<]*?)\s*<')
 

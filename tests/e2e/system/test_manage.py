@@ -10,7 +10,7 @@ import pytest
 from core.lib.instance.environment import DATABASE
 from tests.support.machine import ROOT, Machine
 
-pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
+pytestmark = pytest.mark.timeout(120)
 
 NAKED = [sys._base_executable, "-I"]  # type: ignore[attr-defined]  this Python without what is installed for the project
 

@@ -12,7 +12,7 @@ import pytest
 
 from tests.support.machine import ROOT, ClusterClient, Machine, eventually
 
-pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 
 WEBSITE = "/apis/example.com/v1/namespaces/default/websites/blog"
 DEPLOYMENT = "/apis/apps/v1/namespaces/default/deployments/blog"

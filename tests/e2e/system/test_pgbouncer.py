@@ -13,7 +13,7 @@ from core.db.postgresql.base import SESSION_SETTINGS
 from tests.support.machine import Machine, eventually
 from tests.support.scaleout import pgbouncer, postgres
 
-pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.timeout(600)]
+pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
 
 READERS = ("snapshot.json", "timeline.json", "history.json", "outlook.json", "text/", "recording.html", "file")
 SERVER_CONNECTIONS = 20  # the default size of PgBouncer's pool

@@ -18,7 +18,7 @@ from tests.support.machine import ROOT, eventually
 from tests.support.scaleout import migrate, postgres, run, scaled_out
 from tests.support.system.postgres import ONLY_ON_POSTGRESQL
 
-pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 
 # The command and the page wake a cluster first, and would wait for the writer there.
 DELETE = "from core.simulator.engine.creation import clusters; clusters.delete(Cluster.objects.get())"

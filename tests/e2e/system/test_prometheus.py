@@ -14,7 +14,7 @@ import requests
 from tests.support.machine import ROOT, ClusterClient, Machine, eventually
 from tests.support.ports import free_port
 
-pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.timeout(180)]
+pytestmark = [pytest.mark.system, pytest.mark.timeout(180)]
 
 MANUAL = (ROOT / "docs/reference/metrics.md").read_text().partition("## Scrape")[2]
 ACCESS, SET_UP, CONFIGURATION, ALERTS, CRASH = map(textwrap.dedent, re.findall(r"```\w+\n(.*?) *```", MANUAL, re.S))

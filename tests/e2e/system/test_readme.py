@@ -16,7 +16,7 @@ from tests.support.machine import ONE_OF_EACH, ROOT, eventually
 from tests.support.ports import free_port, take
 from tests.support.scaleout import ROLES
 
-pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.timeout(400)]
+pytestmark = [pytest.mark.system, pytest.mark.timeout(400)]
 
 
 def blocks_of(*pages: str) -> list[tuple[str, str]]:

@@ -9,7 +9,7 @@ import requests
 from core.lib.kube.objects import is_true
 from tests.support.machine import Machine, eventually
 
-pytestmark = [pytest.mark.slow, pytest.mark.timeout(300)]
+pytestmark = pytest.mark.timeout(300)
 
 
 def test_a_stopped_worker_holds_the_clock_and_no_node_becomes_not_ready(machine: Machine):

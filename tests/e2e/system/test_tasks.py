@@ -13,7 +13,7 @@ from tests.support.machine import eventually
 from tests.support.system.terminal import open_terminal, run
 from tests.support.teaching.labs.drills.proving import FOLDERS
 
-pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.timeout(300)]
+pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 
 SEED = 5
 WORKED_SOLUTIONS = ("141-build-and-publish-an-image", "154-generate-configuration-with-kustomize")

@@ -10,7 +10,7 @@ from websockets.sync.client import connect
 from core.lib.instance.environment import DATABASE
 from tests.support.machine import Machine
 
-pytestmark = [pytest.mark.slow, pytest.mark.timeout(180)]
+pytestmark = pytest.mark.timeout(180)
 
 
 def test_a_clean_stop_loses_no_command() -> None:

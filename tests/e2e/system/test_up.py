@@ -16,7 +16,7 @@ from tests.support.machine import MIGRATION_SECONDS, ROOT, Machine, eventually
 from tests.support.ports import free_port
 from tests.support.system.terminal import open_terminal, run
 
-pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
+pytestmark = pytest.mark.timeout(120)
 
 
 def refused(*options: str, **environment: str) -> str:

@@ -16,7 +16,7 @@ from websockets.sync.client import ClientConnection, connect
 from core.models.limits import ALONE
 from tests.support.machine import ROOT, Machine, eventually, free_port
 
-pytestmark = [pytest.mark.slow, pytest.mark.timeout(180)]
+pytestmark = pytest.mark.timeout(180)
 
 WITHOUT_POLL = "tests.e2e.system.settings_without_poll"
 

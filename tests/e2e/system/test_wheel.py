@@ -17,7 +17,7 @@ from core.simulator.processes import listing
 from core.web.dashboard.manual.files import page_names
 from tests.support.machine import ONE_OF_EACH, ROOT, Machine, eventually
 
-pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.timeout(400)]
+pytestmark = [pytest.mark.system, pytest.mark.timeout(400)]
 
 
 def run(*command: object) -> str:

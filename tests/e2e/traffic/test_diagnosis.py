@@ -13,7 +13,7 @@ from tests.support.linux.kernel.load.shop import fault, scale, shop
 from tests.support.traffic import failures
 from tests.support.traffic.clusters import view_of
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 STOREFRONT = "service/default/storefront"
 CAUSES = {

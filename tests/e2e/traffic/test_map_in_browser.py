@@ -9,7 +9,7 @@ from tests.support.traffic.clusters import blocked_database
 from tests.support.web.dashboard.geometry import VIEWPORTS, cut_off_labels, overlapping_panes
 from tests.support.web.dashboard.recorded_site import IDLE_FEED, recorded_site, responses_of
 
-pytestmark = [pytest.mark.django_db, pytest.mark.system, pytest.mark.slow]
+pytestmark = [pytest.mark.django_db, pytest.mark.system]
 
 
 def test_the_keyboard_leads_from_a_blocked_edge_to_its_policy() -> None:

@@ -6,7 +6,7 @@ from core.journal.events import RequestSampled
 from tests.support.linux.kernel.load.shop import set_env, shop
 from tests.support.traffic.clusters import view_of
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def test_a_span_leaves_out_the_credentials_and_the_query_of_a_url() -> None:

@@ -21,7 +21,7 @@ import yaml
 
 from tests.support.machine import eventually
 
-pytestmark = [pytest.mark.slow, pytest.mark.system]
+pytestmark = pytest.mark.system
 
 SPEED = 5  # of the cluster's clock
 PATIENCE = 90  # wall seconds for one step

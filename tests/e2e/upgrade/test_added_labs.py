@@ -22,7 +22,6 @@ from core.teaching.topics.topics import LAB, topic_named, topic_of, topics
 from core.web.common.access.visitor import Visitor
 from tests.support.teaching.classroom.assignments import Assigned
 
-pytestmark = pytest.mark.long
 RELEASED = COMMITS["0.5.0"]
 EXTENDED = [topic for topic in topics() if topic.added]
 NAME = "why-three"

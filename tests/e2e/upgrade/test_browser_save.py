@@ -12,7 +12,6 @@ from tests.support.play_tab import open_tab, snapshot
 from tests.support.upgrade.clusters import FIXTURES
 
 __all__ = ["open_tab", "snapshot"]
-pytestmark = pytest.mark.slow
 
 OBJECTS = "SELECT cluster_id, key, uid FROM core_clusterobject WHERE key NOT LIKE '%/events/%'"
 RUNS = "SELECT lab, step, edition FROM core_labrun"

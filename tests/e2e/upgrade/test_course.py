@@ -22,7 +22,6 @@ from tests.support.upgrade.gradebooks import released_columns
 __all__ = ["migrated"]  # fixtures
 
 pytestmark = [
-    pytest.mark.long,
     pytest.mark.usefixtures("database"),
     pytest.mark.parametrize("release", ["aea12f78", "aea12f78-backup.zip"]),
 ]

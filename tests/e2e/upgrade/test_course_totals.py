@@ -19,7 +19,6 @@ from tests.support.wall_clock import stop_wall_clock
 
 __all__ = ["migrated"]  # fixtures
 
-pytestmark = pytest.mark.long
 
 CHANGED = {
     "aea12f78": {"Student 2": (0, None)},

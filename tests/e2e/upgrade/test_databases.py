@@ -30,7 +30,7 @@ from core.teaching.exercise_format.loading.registry import lab_named
 from core.teaching.runs.lab_run import LabSession
 from tests.support.upgrade.clusters import FIXTURES, containers, log, names, reimport, resume, run
 
-pytestmark = [pytest.mark.long, pytest.mark.usefixtures("database")]
+pytestmark = pytest.mark.usefixtures("database")
 each_release = pytest.mark.parametrize("release", ["c56fe23", "6d0b96d3"])
 
 SHORT_LIVED = ("crasher", "minutely", "leaving")

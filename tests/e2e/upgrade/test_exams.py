@@ -33,8 +33,6 @@ from core.terminal.workstation.task_files import attach_home, learner_files, stu
 from tests.support.upgrade.clusters import FIXTURES
 from tests.support.upgrade.databases import default_database
 
-pytestmark = pytest.mark.long
-
 ENDED_EXAM = """
 UPDATE core_classroom SET kind = 'exam', lab = 'cka-short';
 INSERT INTO core_exam (id, name, seed, student_id, prefix, started, deadline, ended)

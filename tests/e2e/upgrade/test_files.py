@@ -28,7 +28,7 @@ from tests.support.linux.programs.node.shell import on_node, on_workstation
 from tests.support.upgrade.clusters import FIXTURES, containers, log, names, reimport, resume, run
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 
 def test_an_exported_cluster_continues():
@@ -276,7 +276,6 @@ def test_an_exported_cluster_keeps_its_misspellings_and_gets_fixes():
     assert files.output.split() == ["started", "Grüße"]
 
 
-@pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 def test_a_demo_script_prints_the_same_and_is_exported(tmp_path):
     path = tmp_path / "menu.txt"
@@ -329,7 +328,6 @@ def test_an_exported_cluster_keeps_its_pools_and_pod_ranges():
     assert world.get(NODE_POOLS, "", "worker")["spec"]["replicas"] == 3
 
 
-@pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 def test_a_demo_script_with_a_shell_and_a_node_pool_prints_the_same_and_is_exported(tmp_path):
     path = FIXTURES / "209844bf-demo.txt"

@@ -26,7 +26,7 @@ from tests.support.upgrade.gradebooks import released_columns
 
 RELEASE_0_2 = ["a43662dc", "a43662dc-backup.zip"]
 RELEASE_0_3 = ["2f1a4656", "2f1a4656-backup.zip"]
-pytestmark = [pytest.mark.long, pytest.mark.usefixtures("database")]
+pytestmark = pytest.mark.usefixtures("database")
 each_release = pytest.mark.parametrize("release", [*RELEASE_0_2, *RELEASE_0_3])
 
 

@@ -8,7 +8,7 @@ import pytest
 from core.lib.kube.objects import condition
 from tests.support.upgrade.clusters import FIXTURES, resume
 
-pytestmark = [pytest.mark.long, pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def description_in(name):

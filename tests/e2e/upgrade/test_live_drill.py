@@ -18,7 +18,7 @@ from core.teaching.scripts.virtual_cluster import VirtualCluster, state_of
 from tests.support.upgrade.clusters import FIXTURES
 from tests.support.wall_clock import stop_wall_clock
 
-pytestmark = [pytest.mark.long, pytest.mark.parametrize("release", ["7cd8a73a-live"])]
+pytestmark = pytest.mark.parametrize("release", ["7cd8a73a-live"])
 
 
 @pytest.fixture(autouse=True)

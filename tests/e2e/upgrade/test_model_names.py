@@ -56,7 +56,6 @@ def core_tables():
     return [statement for statement in connection.connection.iterdump() if '"core_' in statement]
 
 
-@pytest.mark.long
 @pytest.mark.usefixtures("released_database")
 def test_the_migration_changes_no_table_and_can_be_reversed():
     call_command("migrate", "core", "0057", verbosity=0)
@@ -68,7 +67,6 @@ def test_the_migration_changes_no_table_and_can_be_reversed():
     assert set(Permission.objects.values_list("pk", "content_type__model", "codename")) >= permissions
 
 
-@pytest.mark.long
 @pytest.mark.usefixtures("released_database")
 def test_relations_grants_and_log_entries_survive_the_migration():
     call_command("migrate", verbosity=0)

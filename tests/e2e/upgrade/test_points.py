@@ -12,7 +12,7 @@ from core.teaching.classes.student_work import step_checks
 from tests.support.upgrade.clusters import FIXTURES
 from tests.support.upgrade.gradebooks import released_columns, unpack_editions
 
-pytestmark = [pytest.mark.long, pytest.mark.usefixtures("data_folder", "database")]
+pytestmark = pytest.mark.usefixtures("data_folder", "database")
 
 
 @pytest.fixture

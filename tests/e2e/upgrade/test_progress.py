@@ -30,7 +30,6 @@ def test_the_runs_of_each_release_count():
     assert item_in("task", "2f1a4656-restrict-incoming-traffic-run.cvz").status == "failed"
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("release", ["a43662dc"])
 def test_the_exam_of_a_stored_class_counts(database):
     exam = Exam.objects.get()
@@ -39,7 +38,6 @@ def test_the_exam_of_a_stored_class_counts(database):
     assert "service-unreachable" not in progress.seen  # it was never opened
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("release", ["2f1a4656"])
 def test_a_stored_exam_with_a_held_debrief_counts_once_it_opens(database):
     visitor = Visitor(enrollment=Exam.objects.get().student.enrollment)

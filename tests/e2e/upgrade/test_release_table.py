@@ -20,20 +20,19 @@ from core.teaching.parsing.problems import BadLab
 from tests.support.world import World
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_the_packages_have_the_current_number():
     assert tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["version"] == CURRENT_RELEASE
     assert json.loads((ROOT / "package.json").read_text())["version"] == CURRENT_RELEASE
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_the_last_row_has_the_formats_that_the_code_writes():
     row = RELEASES[-1]
     assert row.migration == max(int(path.name[:4]) for path in (ROOT / "core/migrations").glob("0*.py"))
     assert (row.cluster_file, row.backup, row.report) == (layout.VERSION, archive.VERSION, results.VERSION)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("arguments", ["--version", "version", "up --version", "migrate --version"])
 def test_the_command_line_prints_the_release(arguments):
     output = subprocess.check_output([sys.executable, ROOT / "manage.py", *arguments.split()], text=True)
@@ -51,7 +50,7 @@ def test_the_pages_show_the_release(client):
         assert f"cluster-viz {CURRENT_RELEASE}" in client.get(url).text, url
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 @pytest.mark.parametrize("release", [each for each in RELEASES if each.name in NUMBERS], ids=NUMBERS)
 def test_the_notes_have_the_news_and_at_most_ten_actions(release):
     notes = (ROOT / "CHANGELOG.md").read_text().split(f"\n## {release.name}\n")[1].split("\n## ")[0]

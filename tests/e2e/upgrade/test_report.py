@@ -24,7 +24,6 @@ def field_paths(value, prefix=""):
                 yield from field_paths(item, f"{prefix}/{key}")
 
 
-@pytest.mark.slow
 @pytest.mark.timeout(400)
 def test_a_new_report_is_compared_with_the_released_one_and_has_its_fields():
     command = [sys.executable, ROOT / "manage.py", "resilience", REPORT.with_suffix(".yaml"), "--fault", "rollout"]
@@ -37,8 +36,6 @@ def test_a_new_report_is_compared_with_the_released_one_and_has_its_fields():
     assert set(field_paths(released)) - set(field_paths(json.loads(done.stdout))) == set()
 
 
-@pytest.mark.long
-@pytest.mark.slow
 @pytest.mark.timeout(600)
 def test_a_new_report_has_the_released_findings_and_their_fields():
     path = FIXTURES / "4cfee4b9-report.json"

@@ -122,7 +122,6 @@ def test_a_file_loses_the_binding_of_all_nodes():
     assert subjects_of_node_binding(values) == [None, None]
 
 
-@pytest.mark.long
 @pytest.mark.usefixtures("migrated_database")
 @pytest.mark.parametrize("release", ["6d0b96d3"])
 def test_a_database_loses_the_binding_of_all_nodes():

@@ -9,7 +9,7 @@ from core.teaching.exams import class_draws
 from tests.support.upgrade.clusters import FIXTURES
 from tests.support.wall_clock import stop_wall_clock
 
-pytestmark = [pytest.mark.long, pytest.mark.parametrize("release", ["209844bf", "7cd8a73a"])]
+pytestmark = pytest.mark.parametrize("release", ["209844bf", "7cd8a73a"])
 
 
 @pytest.fixture

@@ -227,7 +227,6 @@ def test_an_error_of_the_host_leaves_the_step_for_the_next_start(data, monkeypat
     assert files_in(upload) == convert_exercise("mine", FILES)
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("release", ["a43662dc", "2f1a4656"])
 def test_a_released_data_folder_offers_no_regrade_of_its_upload(database):
     assignment = Assignment.objects.get(lab="own-webhook")
@@ -238,7 +237,6 @@ def test_a_released_data_folder_offers_no_regrade_of_its_upload(database):
     assert ExerciseProof.objects.get(exercise="own-webhook", course=assignment.course).edition == assignment.edition
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("release", ["4cfee4b9", "209844bf", "7cd8a73a"])
 def test_each_frozen_submission_has_the_digest_of_its_edition(database):
     for each in FrozenSubmission.objects.exclude(exercise_digest=""):

@@ -28,7 +28,6 @@ from core.teaching.upgrade.steps import run_pending_steps
 from tests.support.upgrade.clusters import FIXTURES
 from tests.support.wall_clock import stop_wall_clock
 
-pytestmark = pytest.mark.long
 each_release = pytest.mark.parametrize("release", ["4cfee4b9", "209844bf", "7cd8a73a"])
 
 UNROUNDED = {"8.86": "8.87", "10.77": "10.78", "15.96": "15.95", "28.9": "28.91", "48.65": "48.66"}

@@ -35,7 +35,7 @@ from tests.support.terminal.kits.course import COURSE, kit_of
 from tests.support.upgrade.clusters import FIXTURES
 from tests.support.upgrade.stored_exercises import upgrade, write_upload
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 NEVER = "---\nkind: act\ntitle: Never\npoints: 3\nwants: [{that: 'false', say: It happens.}]\n---\n"
 LESSON = NEVER + GOAL.replace("points:", "after: Never\npoints:") + QUESTION

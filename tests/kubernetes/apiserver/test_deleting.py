@@ -4,8 +4,6 @@ import pytest
 
 from tests.support.kubernetes.apiserver.objects import config_map, deployment, namespace, pod, service
 
-pytestmark = pytest.mark.long
-
 
 def bound(world, name="web", **spec):
     world.create("pods", pod(name, **spec))

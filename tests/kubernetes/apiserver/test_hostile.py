@@ -9,8 +9,6 @@ from core.lib.kube.requests import ADMIN, PatchType, Request
 from core.lib.kube.resources import REGISTRY
 from tests.support.kubernetes.apiserver.objects import config_map, deployment, namespace, pod, service
 
-pytestmark = pytest.mark.long
-
 VERBS = ("get", "list", "create", "update", "patch", "delete", "deletecollection")
 NAMES = st.sampled_from(["web", "default", "", "no such", "kubernetes", "é", "a/b", "kube-system"])
 SCALARS = st.one_of(
@@ -91,7 +89,6 @@ def requests(draw):
     )
 
 
-@pytest.mark.long
 @settings(max_examples=400, deadline=None, suppress_health_check=list(HealthCheck))
 @given(request=requests())
 def test_no_request_makes_a_500(server, request):

@@ -5,7 +5,6 @@ so that writes overlap. Time is virtual, so seeds repeat; `make soak` tries more
 same log: no gap, no repeat, in order, resumable, and 410 once what they want is compacted (etcd's checks of watches).
 """
 
-import os
 import random
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
@@ -23,12 +22,13 @@ from core.simulator.engine.clock import ManualClock
 from core.simulator.engine.creation import clusters
 from core.simulator.faults import NothingToDo, act
 from tests.support.kubernetes.apiserver.history import Entry, NotLinearizable, Op, check
+from tests.support.soak import sweep
 from tests.support.world import START
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 EVENTFUL = (1, 2)  # seeds that have a test of their own
-SEEDS = [seed for seed in range(max(6, int(os.environ.get("SEEDS", "0")) // 100)) if seed not in EVENTFUL]
+SEEDS = sweep([seed for seed in range(200) if seed not in EVENTFUL], checked=(0, 3, 4, 5))
 STEPS = 250
 IMPAIRED_STEPS = 160  # each costs more
 EPISODE = 32  # steps after which impaired runs are repaired, because faults pile up until nothing is committed

@@ -8,7 +8,7 @@ from tests.support.builders import make_pod
 from tests.support.kubernetes.cloud.machines import do, keys
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def test_a_new_node_gets_what_the_cloud_knows_of_it():

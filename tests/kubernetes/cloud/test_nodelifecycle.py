@@ -10,7 +10,7 @@ from tests.support.builders import make_pod
 from tests.support.kubernetes.cloud.machines import do, keys
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 SILENT = 70  # seconds in which a silent node is noticed
 
 

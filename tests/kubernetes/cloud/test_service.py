@@ -8,7 +8,7 @@ from core.lib.kube.errors import NotFound
 from core.models import Component, State
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def service(name="web", kind="LoadBalancer", **spec):

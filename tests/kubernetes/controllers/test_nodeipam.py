@@ -9,7 +9,7 @@ from tests.support.builders import make_pod
 from tests.support.kubernetes.cloud.machines import do
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def ranges(world):

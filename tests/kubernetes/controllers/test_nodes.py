@@ -16,7 +16,7 @@ from core.simulator.faults import act
 from tests.support.kubernetes.controllers.stage import LABELS, make_stage, pod, replica_set, service
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 UNREACHABLE = "node.kubernetes.io/unreachable"
 FIVE_MINUTES = [

@@ -7,7 +7,7 @@ from core.models import Component, State
 from tests.support.kubernetes.controllers.stage import deployment, service, template
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture

@@ -17,8 +17,6 @@ from tests.support.kubernetes.etcd.mutants import STUCK, UNSAFE, Mutant
 from tests.support.kubernetes.etcd.simulation import STEPS, Broken, Disk, Simulation
 from tests.support.kubernetes.etcd.slow_simulation import SlowSimulation
 
-pytestmark = pytest.mark.long
-
 SEEDS = 100
 
 

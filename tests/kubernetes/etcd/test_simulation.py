@@ -1,6 +1,5 @@
-"""Safety under random faults, and liveness once they are over. `make soak SEEDS=20000` looks further."""
+"""Safety under random faults, and liveness once they are over."""
 
-import os
 from typing import Any
 
 import pytest
@@ -9,17 +8,14 @@ from core.kubernetes.etcd.raft import Role
 from core.kubernetes.etcd.raft import step as steps
 from tests.support.kubernetes.etcd.simulation import STEPS, Simulation
 from tests.support.kubernetes.etcd.slow_simulation import SlowSimulation
+from tests.support.soak import cases
 
-pytestmark = pytest.mark.long
-
-SEEDS = range(int(os.environ.get("SEEDS", "180")))
-BLOCKS = 6
+BLOCK = 30  # seeds
 
 
-@pytest.mark.long
-@pytest.mark.parametrize("block", range(BLOCKS))
+@pytest.mark.parametrize("block", cases(6, 667))
 def test_safety_holds_and_healing_brings_progress(block: int) -> None:
-    for seed in SEEDS[block::BLOCKS]:
+    for seed in range(block * BLOCK, (block + 1) * BLOCK):
         simulation = (SlowSimulation if seed % 2 else Simulation)(seed)
         simulation.run(STEPS)
         simulation.heal()
@@ -48,6 +44,6 @@ def test_the_runs_are_eventful() -> None:
     assert {simulation.pre_vote for simulation in slow} == {True, False}
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_every_role_has_its_handlers() -> None:
     assert set(steps.HANDLERS) == set(Role)

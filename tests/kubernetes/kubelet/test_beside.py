@@ -7,7 +7,7 @@ from core.lib.kube.podlogs import LogOptions
 from tests.support.kubernetes.kubelet.pods import container, events, make_pod, messages, ready, sh, status
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 NEVER = {"restartPolicy": "Never"}
 

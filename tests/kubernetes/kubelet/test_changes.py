@@ -8,7 +8,7 @@ from core.simulator.faults import act
 from tests.support.kubernetes.kubelet.pods import container, events, make_pod, messages, ready, sh, status
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 CHANGED = "Container c definition changed, will be restarted"
 

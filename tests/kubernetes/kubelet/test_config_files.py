@@ -9,7 +9,7 @@ from tests.support.kubernetes.kubelet.logs import printed
 from tests.support.kubernetes.kubelet.pods import container, events, make_pod, messages, ready, sh
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 LOOP = "while true; do cat /etc/config/color; sleep 5; done"
 MOUNT = {"name": "config", "mountPath": "/etc/config"}

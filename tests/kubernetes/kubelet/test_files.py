@@ -14,7 +14,7 @@ from tests.support.upgrade.clusters import resume
 from tests.support.volumes import CLAIMS, make_claim
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 DATA = {"name": "data", "mountPath": "/data"}
 SCRATCH, CLAIMED = {"name": "data", "emptyDir": {}}, {"name": "data", "persistentVolumeClaim": {"claimName": "data"}}

@@ -8,7 +8,7 @@ from core.lib.kube.errors import NotFound
 from tests.support.kubernetes.kubelet.pods import container, events, make_pod, messages, ready, sh, status
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def test_instant_pod_is_running_and_ready_after_one_status_write() -> None:

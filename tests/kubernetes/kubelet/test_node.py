@@ -9,7 +9,7 @@ from core.models import Cluster, Component, Revision, State
 from tests.support.kubernetes.kubelet.pods import container, make_pod, ready, sh, status
 from tests.support.world import START, World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def restart(world: World, *targets: str, apart: float = 0.0) -> None:

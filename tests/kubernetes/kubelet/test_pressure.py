@@ -8,7 +8,7 @@ from core.simulator.faults import NothingToDo, act
 from tests.support.kubernetes.kubelet.pods import events, make_pod, messages, ready, sh, status
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 GREEDY = {"image": "polinux/stress", "command": ["stress", "--vm", "1", "--vm-bytes", "7710M"]}  # of 8 GiB
 
 

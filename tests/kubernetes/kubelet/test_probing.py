@@ -8,7 +8,7 @@ from core.models import Container
 from tests.support.kubernetes.kubelet.pods import container, events, make_pod, messages, ready, sh, status
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def test_readiness_waits_for_its_initial_delay() -> None:

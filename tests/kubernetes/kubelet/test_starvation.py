@@ -17,7 +17,7 @@ from tests.support.linux.programs.node.shell import on_node
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def cluster(*steps, workers=1, starvation=True) -> World:

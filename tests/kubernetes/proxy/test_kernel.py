@@ -9,7 +9,7 @@ from core.kubernetes.proxy.userspace import table_text as userspace_text
 from tests.support.builders import make_service, make_slice
 from tests.support.kubernetes.proxy.namespace import NODE, appended, play
 
-pytestmark = [pytest.mark.slow, pytest.mark.system]
+pytestmark = pytest.mark.system
 
 VIP = "10.96.0.77"
 BACKENDS = ("10.244.1.5", "10.244.2.7", "10.244.3.2")

@@ -8,7 +8,7 @@ from core.simulator.faults import act
 from tests.support.builders import make_service, make_slice
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture

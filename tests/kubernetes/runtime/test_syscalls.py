@@ -47,7 +47,7 @@ def test_a_container_waits_at_the_door_until_it_is_started() -> None:
     assert program.call.startswith('execve(["/docker-entrypoint.sh", "nginx"')
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_each_level_does_its_part_and_hands_on() -> None:
     assert [who for who, _ in groupby(calls(), key=lambda call: call.who)] == [
         "containerd",

@@ -6,7 +6,7 @@ from core.lib.kube.objects import condition
 from tests.support.builders import make_node, make_pod
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture

@@ -75,7 +75,7 @@ def test_what_cannot_be_selected_by_is_told(resource, text, told):
     assert error.value.message == told
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_fields_are_those_of_known_resources():
     assert REGISTRY.keys() >= FIELDS.keys()
 

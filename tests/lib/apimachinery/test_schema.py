@@ -132,7 +132,7 @@ def test_secret_data_must_be_base64() -> None:
         schema.conform(SECRETS, {"metadata": {"name": "s"}, "data": {"a": "hi!"}})
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 @pytest.mark.parametrize("row", TABLE, ids=lambda row: row.name)
 def test_every_kind_has_a_schema(row: Resource) -> None:
     assert schema.conform(row, {"apiVersion": row.api_version, "kind": row.kind, "metadata": {}}) == []

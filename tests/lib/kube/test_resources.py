@@ -71,7 +71,7 @@ volumeattributesclasses vac storage.k8s.io/v1 false VolumeAttributesClass
 """
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_table_is_what_kubectl_prints() -> None:
     ours = [
         f"{row.plural} {','.join(row.short_names) or '-'} {row.api_version} {str(row.namespaced).lower()} {row.kind}"

@@ -10,7 +10,7 @@ from tests.support.lib.kubeadm.procedures import FIRST, expect_pod_on, install, 
 from tests.support.soak import cases
 from tests.support.world import World
 
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.long]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 PROFILES = ("instant", "classroom", "realistic")
 CONTROL_PLANE = (FIRST, "control-plane-2", "control-plane-3")

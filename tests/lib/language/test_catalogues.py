@@ -12,8 +12,6 @@ from core.lib.language import speaking, translate_noted
 from core.lib.language.notes import NOTED, Mould
 from tools.docs.messages import CALLS, OTHERS, ROOT, files, gathered, updated
 
-pytestmark = pytest.mark.long
-
 PLACE = re.compile(r"\{\w+(?:[!:][^{}]*)?\}|%\(\w+\)s|</?\w+[^<>]*>")
 SAID_NOW = ("tr", "trn", "trc", "translate_noted", "decimal")
 messages = cache(gathered)
@@ -31,13 +29,11 @@ def forms(entry):
     return [(entry.msgid, entry.msgstr_plural[0]), (entry.msgid_plural, entry.msgstr_plural[max(entry.msgstr_plural)])]
 
 
-@pytest.mark.translation
 def test_what_is_compiled_is_what_the_code_says(catalogue):
     written = files(catalogue.metadata["Language"], catalogue)
     assert [path.name for path, content in written.items() if path.read_bytes() != content] == [], "run `make messages`"
 
 
-@pytest.mark.translation
 def test_every_message_is_translated(catalogue):
     assert [entry.msgid for entry in catalogue if not entry.translated()] == []
 
@@ -64,7 +60,6 @@ def test_the_places_of_a_note_are_separated():
     assert [note for note in notes if not all(Mould.of(note, "", "").words[1:-1])] == []
 
 
-@pytest.mark.translation
 def test_no_note_is_taken_for_another(catalogue):
     def filled(form, numbers, count):
         pieces = Formatter().parse(form)

@@ -24,7 +24,7 @@ from tests.support.lib.language.english import english_in
 from tests.support.web.dashboard.hand import client_of
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 HELLO = "deployments.apps/default/hello"
 AUTOSCALER = """
@@ -94,7 +94,7 @@ def english(pages: dict[str, str]) -> dict[str, list[str]]:
     return {subject: found for subject, page in pages.items() if (found := english_in(page))}
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_every_kind_of_panel_has_a_subject() -> None:
     assert {subject.partition("/")[0] for subject in (*PROCESSES, *THINGS, *STORAGE, "controller")} == set(PANELS)
 

@@ -45,7 +45,6 @@ def folder(tmp_path: Path) -> Path:
     return tmp_path
 
 
-@pytest.mark.translation
 @pytest.mark.parametrize("code", OTHERS)
 @pytest.mark.parametrize("home", [*builtin_folders(), SHIPPED], ids=lambda home: home.name)
 def test_what_ships_is_translated_completely(home: Path, code: str) -> None:
@@ -138,7 +137,6 @@ def test_one_verdict_on_a_program_serves_both_languages(line: str, english: str,
         assert lab.translations.say(finding.say).endswith(said)
 
 
-@pytest.mark.long
 @pytest.mark.django_db(transaction=True)
 def test_showing_is_german() -> None:
     page = german().post(reverse("begin-script", args=["election"]), follow=True).text
@@ -153,7 +151,6 @@ def test_caption_has_the_decimals_of_its_language() -> None:
     assert caption.startswith("Nach 1,5 Sekunden ohne Heartbeat hat etcd-1")
 
 
-@pytest.mark.long
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize("name", ["elections-and-terms", "five-wanted", "blind-drill"])
 def test_desk_is_german_at_every_step(name: str) -> None:
@@ -167,7 +164,6 @@ def test_desk_is_german_at_every_step(name: str) -> None:
             assert [text for text in found if not text.startswith("wähle eines")] == []  # of keys
 
 
-@pytest.mark.long
 @pytest.mark.django_db(transaction=True)
 def test_class_in_two_languages_is_one_class(client: Client) -> None:
     code, teacher, ada = roster.open_class(lab_named("why-three")).code, german(), german()

@@ -24,12 +24,9 @@ from core.web.dashboard.feed.snapshot import snapshot, snapshot_then
 from core.web.dashboard.inspect.controller.facts import LOOPS, purpose
 from tests.support.journal.sentences import SAID
 from tests.support.lib.language.english import is_english
-from tests.support.translations import required_translations
 from tests.support.web.dashboard.fixtures import fresh_process  # noqa: F401
 from tests.support.web.dashboard.sockets import HEADERS, socket, told
 from tests.support.world import START, World
-
-pytestmark = pytest.mark.long
 
 WEB = {
     "apiVersion": "apps/v1",
@@ -108,7 +105,7 @@ def test_the_present_and_the_past_are_told_in_the_language_of_who_asks():
         now = snapshot(server)
         past = [snapshot_then(server, now["now"]), *replay(server, START, 1.0)["batches"]]
         texts = [*map(translate_noted, said), *(text for one in (now, *past) for text in words_of(one))]
-    assert required_translations(filter(is_english, texts)) == []
+    assert list(filter(is_english, texts)) == []
     assert {"etcd-2 wurde von alice gekillt", "hat 1 Pod angelegt"} <= set(texts)
     assert now["status"]["programme"]["title"] == "Wackelkontakt"
     assert now["status"]["programme"]["next"][0][1] == "einen Node trennen (apiserver)"
@@ -134,7 +131,6 @@ async def test_two_sockets_on_one_cluster_each_get_their_language():
     assert not broadcasts
 
 
-@pytest.mark.translation
 def test_every_sentence_has_its_german():
     deeds = [Intervened(verb, "etcd-0", "etcd-1", "alice") for verb in FAULT_VERBS]
     happenings = [one for one, said in SAID if said and not getattr(one, "message", "") and not getattr(one, "did", "")]
@@ -145,7 +141,6 @@ def test_every_sentence_has_its_german():
         )
 
 
-@pytest.mark.translation
 def test_what_is_shown_of_manuals_and_programmes_is_retold():
     plans = [text for plan in shipped().values() for text in (plan.title, plan.about)]
     texts = [*map(purpose, LOOPS), *map(switching.purpose, PLUGINS), *plans]

@@ -81,7 +81,6 @@ def pages(client: Client, world: World) -> str:
     return "".join(answer.content.decode() for answer in answers)
 
 
-@pytest.mark.long
 @pytest.mark.django_db(transaction=True)
 def test_nothing_is_english_in_a_cluster_at_work_or_broken(client: Client) -> None:
     world = crowded()
@@ -113,14 +112,12 @@ def test_one_and_many(pods: tuple[str, ...], waits: str, stays: str, endpoints: 
         assert tally(Service(Key("default", "web"), "ClusterIP", "", (), endpoints=behind)) == endpoints
 
 
-@pytest.mark.translation
 def test_workers_that_no_test_has_running() -> None:
     with speaking("de"):
         assert [name for name in workers.PROCESSES if is_english(workers.killed(CREW, name))] == []
         assert "Zeitscheiben von 0,5 s" in workers.why(replace(CREW, slice=0.5)).text
 
 
-@pytest.mark.translation
 @pytest.mark.parametrize("message", [wordings.LOADED, *wordings.SHORT.values()])
 def test_a_moment_is_named_by_the_beginning_of_its_fault(message: str) -> None:
     whole = message.format(node="worker-1", service="default/web", requests=20)

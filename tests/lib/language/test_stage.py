@@ -17,12 +17,11 @@ from core.web.dashboard.feed.telling import entry_fields
 from core.web.dashboard.gallery import BLANK, STARTS, WELCOME
 from tests.support.lib.language.english import english_in, is_english
 from tests.support.markup import compact
-from tests.support.translations import required_translations
 from tests.support.web.dashboard.demo import working_world
 from tests.support.web.dashboard.fixtures import fresh_process  # noqa: F401
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture
@@ -62,7 +61,7 @@ def test_commands_are_answered_in_german(client: Client) -> None:
         return json.loads(answer.headers["HX-Trigger"])["said"]["message"]
 
     answers = [said("do-fault", verb="kill", target=target) for target in ("etcd-0", "etcd-0", "etcd-9")]
-    assert required_translations(filter(is_english, answers)) == []
+    assert list(filter(is_english, answers)) == []
     assert said("delete") == "der Cluster lab wurde gelöscht"
 
 

@@ -16,7 +16,6 @@ from tests.support.analysis.why.asked import told
 from tests.support.builders import make_node, make_pod
 from tests.support.lib.language.english import english_in, is_english
 from tests.support.terminal.workstation.learner import learner_at
-from tests.support.translations import required_translations
 from tests.support.web.dashboard.fixtures import fresh_process  # noqa: F401
 from tests.support.web.dashboard.scene import scene
 from tests.support.world import World
@@ -125,7 +124,6 @@ REQUESTS = (
 )
 
 
-@pytest.mark.long
 @pytest.mark.django_db(transaction=True)
 def test_control_api_answers_in_the_language_of_the_request(client):
     World("lab")
@@ -133,14 +131,13 @@ def test_control_api_answers_in_the_language_of_the_request(client):
         client.post(f"/api/clusters{path}", body, "application/json", headers=GERMAN).json() for path, body in REQUESTS
     ]
     texts = [answer.get("error") or answer["message"] for answer in answers]
-    assert required_translations(filter(is_english, texts)) == []
+    assert list(filter(is_english, texts)) == []
     assert "die Uhr wurde auf 0,5× gestellt" in texts
 
 
-@pytest.mark.long
 @pytest.mark.django_db(transaction=True)
 def test_terminal_speaks_of_itself_in_german_and_as_kubectl_in_english():
     own = ("kubectl", "kubectl get pods -o xml", "kubectl top", "help", "crictl ps", "nano a b")
     with speaking("de"), learner_at(World("lab")) as shell:
-        assert required_translations(filter(is_english, (shell.run(line).out for line in own))) == []
+        assert list(filter(is_english, (shell.run(line).out for line in own))) == []
         assert shell.run("kubectl get pods").out == "No resources found in default namespace.\n"

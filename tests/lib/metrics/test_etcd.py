@@ -13,8 +13,6 @@ from tests.support.lib.metrics.pages import Page, scrape
 from tests.support.linux.programs.node.etcd import etcd_world, succeed
 from tests.support.world import World
 
-pytestmark = pytest.mark.long
-
 MEMBERS = ("etcd-0", "etcd-1", "etcd-2")
 FSYNC, REQUEST = "etcd_disk_wal_fsync_duration_seconds", "apiserver_request_duration_seconds"
 PATH = "/metrics/cluster-viz/etcd"

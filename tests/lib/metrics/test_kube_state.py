@@ -13,8 +13,6 @@ from tests.support.kubernetes.kubelet.pods import make_pod
 from tests.support.lib.metrics.pages import Page, scrape
 from tests.support.world import World, played_once
 
-pytestmark = pytest.mark.long
-
 PATH = "/metrics/cluster-viz/kube-state-metrics"
 USED_BY_ALERTS = {
     "daemonset_status": "current_number_scheduled desired_number_scheduled number_available number_misscheduled"
@@ -53,7 +51,7 @@ def test_the_workload_alerts_find_their_series(api):
     assert needed <= set(scrape(api, PATH).types)
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_every_field_that_a_row_reads_is_in_the_schema():
     """A misspelled path would be read as 0."""
     for table in kube_state.TABLES:

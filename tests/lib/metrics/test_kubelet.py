@@ -10,8 +10,6 @@ from tests.support.lib.metrics.pages import scrape
 from tests.support.linux.programs.node.shell import on_workstation
 from tests.support.world import World
 
-pytestmark = pytest.mark.long
-
 NODE = "/api/v1/nodes/worker-1/proxy"
 METRICS = "/apis/metrics.k8s.io/v1beta1"
 CPU, MEMORY = "container_cpu_usage_seconds_total", "container_memory_working_set_bytes"

@@ -13,7 +13,7 @@ from tests.support.linux.kernel.interruptions import exported, forked, killed
 from tests.support.soak import cases
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 SECONDS = 45
 STATEMENTS = (

@@ -15,7 +15,7 @@ from core.simulator.faults.experiments.parsing import InvalidExperiment
 from tests.support.kubernetes.controllers.stage import deployment
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 LESSON = "title Lesson\nevery 60s\nrounds 2\nat 10s kill @next-member for 20s\nat 20s pause scheduler for 10s\n"
 

@@ -32,7 +32,7 @@ from tests.support.kubernetes.controllers.workloads.autoscalers import make_hpa
 from tests.support.machine import ROOT
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture
@@ -79,7 +79,7 @@ def test_header_alone_agrees_with_the_whole_file(lines):
     assert state.cluster.with_values(created_at=None) == whole.cluster.with_values(created_at=None)
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_every_part_of_a_cluster_is_in_the_file():
     assert set(PARTS.values()) == set(checkpoint.PARTS) - {ChaosExperiment, Prediction, TimedFault}
     kept_by_reset = {"revision", "compacted", "journal_seq"}
@@ -327,7 +327,6 @@ VALUES = st.one_of(
 )
 
 
-@pytest.mark.long
 @settings(max_examples=60, deadline=None, suppress_health_check=list(HealthCheck))
 @given(data=st.data())
 def test_no_damage_makes_a_half_cluster_or_one_that_cannot_be_looked_at(lines, data):

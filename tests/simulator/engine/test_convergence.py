@@ -18,7 +18,7 @@ from tests.support.soak import cases
 from tests.support.volumes import ATTACHMENTS, make_claim
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 REPLICAS, KEEPERS, TALKERS = 12, 2, 2
 ROUNDS = 25

@@ -10,7 +10,7 @@ from core.simulator.faults import act
 from tests.support.simulator.engine.deployments import deployment
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @cache

@@ -12,7 +12,7 @@ from core.simulator.engine.components import CONTROL_LOOPS
 from core.simulator.faults import act
 from tests.support.world import START, World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 class Copier(Reconciler):

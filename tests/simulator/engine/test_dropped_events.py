@@ -15,7 +15,7 @@ from tests.support.kubernetes.apiserver.objects import pod
 from tests.support.kubernetes.controllers.stage import deployment
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 MANAGER, DEPLOYMENTS = "controller-manager", "deployments.apps"
 
@@ -144,7 +144,7 @@ def test_what_cannot_be_is_refused(world: World, asked: tuple[str, ...], why: st
         do(world, *asked)
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_every_component_either_watches_or_is_known_not_to() -> None:
     World(workers=1, options=ClusterOptions(autoscale=(1, 2)))
     kinds = set(Component.objects.values_list("kind", flat=True)) - {"node"}

@@ -13,7 +13,7 @@ from core.simulator.engine.loop.host import Host
 from core.simulator.faults import NothingToDo, act
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def do(world, verb, target):

@@ -18,7 +18,7 @@ from core.simulator.processes import tasks
 from core.simulator.processes.cluster_backoff import ClusterBackoffs
 from tests.support.world import START, World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 class Halves(Reconciler):
@@ -111,7 +111,7 @@ def test_no_handler_meets_a_loop_with_half_of_its_watches(world):
     assert failures(restarted(world)) == []
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_every_loop_has_an_id_of_its_own():
     for kind, loops in CONTROL_LOOPS.items():
         names = [loop.name for loop in loops]

@@ -18,7 +18,7 @@ from core.simulator.faults import NothingToDo, act
 from tests.support.analysis.incidents.predictions import last_estimate
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 FAULTS = [
     PlannedFault("kill", "node/worker-1"),

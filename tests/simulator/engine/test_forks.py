@@ -20,7 +20,7 @@ from core.simulator.faults import act
 from tests.support.builders import make_pod
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture

@@ -50,7 +50,6 @@ def loaded(sandbox, record, now):
     return Running(node, record.id)
 
 
-@pytest.mark.long
 def test_a_damaged_task_is_refused_or_fails_alone(caplog):
     caplog.set_level(logging.CRITICAL, scheduler.logger.name)
     worker = Worker(strict=False, image="busybox", command=["sh", "-c", SCRIPT], livenessProbe=PROBE)

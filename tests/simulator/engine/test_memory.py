@@ -17,7 +17,7 @@ from core.simulator.processes import tasks
 from tests.support.simulator.engine.workers import Workers
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 class Node:

@@ -14,7 +14,7 @@ from core.simulator.faults import NothingToDo, act
 from tests.support.builders import make_pod
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture

@@ -17,7 +17,7 @@ from core.web.dashboard.feed.clock import clock_of
 from tests.support.simulator.engine.workers import Workers
 from tests.support.world import START
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 
 def test_a_healthy_host_keeps_exact_pace():

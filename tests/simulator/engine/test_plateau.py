@@ -9,7 +9,7 @@ from core.simulator.faults import act
 from tests.support.long_running import long_running_world, row_counts
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 PERIOD = 300  # seconds; every timer of the cluster repeats within it, also the longest back-off of the crashing Pod
 

@@ -11,7 +11,7 @@ from tests.support.builders import make_pod
 from tests.support.kubernetes.controllers.stage import deployment
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 MANAGER = "controller-manager"
 

@@ -16,7 +16,7 @@ from core.models import ClusterObject
 from tests.support.simulator.engine.random_faults import writes_since
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 NAMES = ("a", "b")
 LABELS = st.sampled_from([{"app": "a"}, {"app": "b"}, {"app": "a", "tier": "x"}])

@@ -15,12 +15,12 @@ from core.simulator.faults import act
 from tests.support.kinds import STORED, examples, row_of
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 COME_AND_GO = ("events", "jobs.batch", "pods")
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_there_is_an_example_of_every_kind():
     assert sorted((obj["apiVersion"], obj["kind"]) for obj in examples()) == sorted(STORED)
 

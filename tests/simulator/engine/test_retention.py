@@ -13,7 +13,7 @@ from core.models import Cluster, JournalEntry, Revision, limits
 from core.simulator.engine.history import retention
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def event(name: str) -> dict:

@@ -15,8 +15,6 @@ from core.simulator.faults import NothingToDo
 from tests.support.builders import make_pod
 from tests.support.world import World
 
-pytestmark = pytest.mark.long
-
 
 @dataclass(frozen=True)
 class Moment:

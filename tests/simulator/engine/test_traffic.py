@@ -13,7 +13,7 @@ from tests.support.kubernetes.controllers.workloads.autoscalers import HPAS, mak
 from tests.support.kubernetes.kubelet.pods import make_pod
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 WEB = "service/default/web"
 
 

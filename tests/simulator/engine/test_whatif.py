@@ -10,7 +10,7 @@ from tests.support.builders import make_pod
 from tests.support.web.dashboard.demo import working_world
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def test_on_the_same_objects_it_decides_the_same() -> None:

@@ -19,7 +19,7 @@ from core.teaching.attribution.teacher_faults import TeacherFaults
 from core.web.dashboard.feed.timeline import timeline
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 TARGETS = {
     "member": "{follower}",

@@ -10,7 +10,7 @@ from core.simulator.faults import VERBS, NothingToDo, UnknownTarget, act, target
 from tests.support.builders import make_pod, make_service
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture
@@ -22,7 +22,7 @@ def do(world: World, verb: str, target: str, peer: str = "") -> str:
     return act(world.cluster, verb, target, peer, by="test", now=world.clock.now).message
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_every_verb_can_be_told() -> None:
     assert set(VERBS) == set(FAULT_VERBS)
 

@@ -65,7 +65,7 @@ def report(world, verb):
     return report_of(impact_of(world.cluster, fault.seq, world.now))
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_every_kind_has_an_example():
     assert EXAMPLES.keys() == IMPAIRMENTS.keys()
 

@@ -13,7 +13,7 @@ from tests.support.builders import make_pod
 from tests.support.kubernetes.etcd.store import put
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture

@@ -148,7 +148,6 @@ def test_the_settings_in_a_cluster_file_are_checked(world):
             exported(world, 0)
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(
     ("kind", "workload", "amount", "settings"),
     [

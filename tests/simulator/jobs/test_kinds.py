@@ -27,7 +27,7 @@ from tests.support.simulator.jobs import functions
 from tests.support.web.reports.samples import MANIFEST
 from tests.support.world import World
 
-pytestmark = [pytest.mark.slow, pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 CRASHING_FORKS = "import os; os.register_at_fork(after_in_child=lambda: os.kill(os.getpid(), 9))"
 

@@ -19,8 +19,6 @@ from core.teaching.scripts import checks, jobs
 from tests.support.machine import ROOT, eventually
 from tests.support.simulator.jobs import functions
 
-pytestmark = pytest.mark.slow
-
 OTHER_CLIENT = """
 import os
 from core.simulator.jobs.client import JobClient

@@ -50,7 +50,6 @@ def test_the_other_clients_verify_certificate_and_host_name_by_default():
         assert (connection.cert_reqs, connection.check_hostname) == (ssl.CERT_REQUIRED, True)
 
 
-@pytest.mark.slow
 def test_beat_sends_a_sweep_without_an_expiry_and_only_when_none_is_waiting(monkeypatch, tmp_path):
     with redis_server() as url, Celery(broker=url, set_as_current=False, fixups=[]) as app:
         line = Wakeups(url)

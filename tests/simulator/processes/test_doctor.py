@@ -23,7 +23,6 @@ def run_doctor(data, **variables):
     return subprocess.run(command, cwd=ROOT, env={"PATH": "", **variables}, capture_output=True, text=True, check=False)
 
 
-@pytest.mark.slow
 def test_a_warning_before_the_first_start_is_no_failure(tmp_path):
     done = run_doctor(tmp_path, CLUSTER_VIZ_KUBECTL="/none")
     assert done.returncode == 0, done.stdout + done.stderr
@@ -31,7 +30,6 @@ def test_a_warning_before_the_first_start_is_no_failure(tmp_path):
     assert not (tmp_path / environment.DATABASE).exists()
 
 
-@pytest.mark.slow
 def test_unreachable_servers_fail_without_showing_passwords(tmp_path):
     address = f"u:hunter2@127.0.0.1:{free_port()}/0"
     done = run_doctor(tmp_path, DATABASE_URL=f"postgres://{address}", REDIS_URL=f"redis://{address}")

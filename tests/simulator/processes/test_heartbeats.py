@@ -18,7 +18,7 @@ from tests.support.machine import eventually
 from tests.support.scaleout import postgres, redis_server
 from tests.support.simulator.processes.wakeups import answers
 
-pytestmark = [pytest.mark.slow, pytest.mark.system]
+pytestmark = pytest.mark.system
 
 
 class Steps(threading.Event):

@@ -5,8 +5,6 @@ import subprocess
 import sys
 from pathlib import Path
 
-import pytest
-
 from tests.support.machine import ROOT
 
 AS_A_WORKER = """
@@ -18,7 +16,6 @@ logging.getLogger("core.simulator.engine").warning("a loop rests")
 """
 
 
-@pytest.mark.slow
 def test_warning_is_one_line(tmp_path: Path) -> None:
     environment = os.environ | {"DJANGO_SETTINGS_MODULE": "cluster_viz.settings", "CLUSTER_VIZ_DATA": str(tmp_path)}
     said = subprocess.check_output(

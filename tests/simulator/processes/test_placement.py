@@ -15,8 +15,6 @@ from tests.support.machine import eventually
 from tests.support.scaleout import redis_server
 from tests.support.simulator.processes.wakeups import answers
 
-pytestmark = pytest.mark.slow
-
 ROLE = "worker"
 CLUSTERS = range(30)
 

@@ -7,7 +7,7 @@ from core.analysis.incidents.predictions.forecast import PlannedFault
 from core.models import Cluster, JournalEntry, Revision
 from tests.support.world import World
 
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.slow]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture

@@ -3,8 +3,6 @@
 import subprocess
 import sys
 
-import pytest
-
 from tests.support.machine import ROOT
 
 SCRIPT = """
@@ -19,7 +17,6 @@ finally:
 """
 
 
-@pytest.mark.long
 def test_a_fork_runs_its_exit_handlers_but_not_the_cleanup_of_its_parent():
     output = subprocess.check_output([sys.executable, "-c", SCRIPT], cwd=ROOT, text=True, timeout=60)
     assert output.splitlines() == ["child's exit handler", "parent's cleanup"]

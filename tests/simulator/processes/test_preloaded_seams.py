@@ -4,8 +4,6 @@ import os
 import subprocess
 import sys
 
-import pytest
-
 from tests.support.machine import ROOT
 
 PROGRAM = """
@@ -18,7 +16,6 @@ print(*{settings.KEYS, *(path.rpartition(".")[0] for path in paths)} - sys.modul
 """
 
 
-@pytest.mark.slow
 def test_they_are_imported_before_the_fork(tmp_path):
     environment = os.environ | {"CLUSTER_VIZ_DATA": str(tmp_path), "DJANGO_SETTINGS_MODULE": "cluster_viz.settings"}
     assert subprocess.check_output([sys.executable, "-c", PROGRAM], cwd=ROOT, env=environment, text=True).split() == []

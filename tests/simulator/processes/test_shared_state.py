@@ -47,7 +47,6 @@ def other(monkeypatch):
             server.close()
 
 
-@pytest.mark.slow
 def test_attempts_at_two_processes_count_together(other):
     first, second = Tries(2, 600, name="login"), Tries(2, 600, name="login")
     first.note("ada")
@@ -57,7 +56,6 @@ def test_attempts_at_two_processes_count_together(other):
     assert not Tries(2, name="join").are_spent("ada")
 
 
-@pytest.mark.slow
 def test_a_run_has_one_check_in_all_processes(other):
     done = threading.Event()
     assert other.claim("check:7")
@@ -75,7 +73,6 @@ def test_a_run_has_one_check_in_all_processes(other):
     assert other.claim("check:7")
 
 
-@pytest.mark.slow
 def test_a_poll_at_another_process_keeps_a_prediction_running(other, monkeypatch):
     monkeypatch.setattr(prediction_requests, "_polled", {})
     assert not prediction_requests.is_running(3)
@@ -86,7 +83,6 @@ def test_a_poll_at_another_process_keeps_a_prediction_running(other, monkeypatch
     assert (prediction_requests._is_wanted(3), prediction_requests._is_wanted(4)) == (True, False)
 
 
-@pytest.mark.slow
 def test_a_claim_is_renewed_after_redis_has_lost_it(other):
     assert other.claim("check:7")
     other._server.flushall()
@@ -108,7 +104,6 @@ def count_a_request(totals: RequestTotals, name: str) -> ApiServer:
     return server
 
 
-@pytest.mark.slow
 def test_requests_of_all_processes_are_counted_once_and_outlive_their_server(other, db):
     web, worker = RequestTotals(other), RequestTotals(other)
     server, _elsewhere = count_a_request(web, "a"), count_a_request(web, "b")
@@ -119,7 +114,6 @@ def test_requests_of_all_processes_are_counted_once_and_outlive_their_server(oth
     assert server.counts.totals() == server.counts.totals() == {("LIST", "pods", "", "", "cluster", False, 200): 2}
 
 
-@pytest.mark.slow
 def test_request_counts_wait_while_redis_is_unavailable(other, db):
     server = count_a_request(RequestTotals(other), "a")
     other._retry_at = inf

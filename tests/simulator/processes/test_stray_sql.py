@@ -17,7 +17,7 @@ from core.simulator.engine.creation import clusters
 from core.simulator.engine.lifecycle.servers import server_of
 from core.simulator.engine.loop.host import Host
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 SCRIPT = """
 token=$(cat /var/run/secrets/kubernetes.io/serviceaccount/token)

@@ -4,8 +4,6 @@ import signal
 import subprocess
 import sys
 
-import pytest
-
 from tests.support.machine import ROOT
 
 SCRIPT = """
@@ -29,7 +27,6 @@ hanging_task()
 """
 
 
-@pytest.mark.slow
 def test_a_hanging_task_ends_the_process_and_logs_its_stack():
     done = subprocess.run(
         [sys.executable, "-c", SCRIPT], cwd=ROOT, capture_output=True, text=True, timeout=60, check=False

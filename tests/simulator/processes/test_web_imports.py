@@ -3,8 +3,6 @@
 import subprocess
 import sys
 
-import pytest
-
 from tests.support.machine import ROOT
 
 SCRIPT = """
@@ -17,7 +15,6 @@ print(*sys.modules)
 """
 
 
-@pytest.mark.slow
 def test_web_process_imports_neither_tasks_nor_panels_nor_terminals():
     done = subprocess.run([sys.executable, "-c", SCRIPT], cwd=ROOT, capture_output=True, text=True, check=True)
     modules = set(done.stdout.split())

@@ -19,7 +19,7 @@ from tests.support.web.dashboard.demo import moment_of, working_world
 from tests.support.world import World
 from tools.docs.concept_steps import concept_steps
 
-pytestmark = [pytest.mark.long, pytest.mark.consistency]
+pytestmark = pytest.mark.quick
 
 DOCS = ROOT / "docs"
 NUMBERS = [*range(1, 63), "62b", *range(63, 84)]

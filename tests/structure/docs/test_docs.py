@@ -14,7 +14,7 @@ from tests.support.machine import ROOT
 from tests.support.world import World
 from tools.docs.packages import as_table
 
-pytestmark = pytest.mark.consistency
+pytestmark = pytest.mark.quick
 
 README = (ROOT / "README.md").read_text()
 DOCUMENTS = [*sorted(ROOT.glob("*.md")), ROOT / "static/js/README.md", *sorted((ROOT / "docs").rglob("*.md"))]

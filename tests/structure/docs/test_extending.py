@@ -10,7 +10,6 @@ from tests.support.structure.recipes import RECIPES, apply_step, copy_source, ma
 STEPS = [step for recipe in RECIPES for step in manual_steps(recipe)]
 
 
-@pytest.mark.slow
 def test_each_recipe_works_as_written(tmp_path):
     copy_source(tmp_path)
     for step in STEPS:
@@ -37,7 +36,7 @@ def renamed(step):
     return verb, name, block
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 @pytest.mark.parametrize("followed", [[], STEPS, [*map(renamed, STEPS)]], ids=["new", "as written", "renamed"])
 def test_every_recipe_applies_before_and_after_a_contributor_has_followed_the_manual(followed, tmp_path):
     copy_edited_files(tmp_path, [*followed, *STEPS])

@@ -13,7 +13,7 @@ from tests.support.lib.kubeadm.procedures import run
 from tests.support.machine import ROOT
 from tests.support.world import World
 
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.long]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def section(page, heading):
@@ -37,7 +37,7 @@ def test_a_procedure_prints_what_the_guide_says(page, heading, node, expected):
     assert expected in run(world, node, commands)
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_each_suggested_fault_can_be_injected_and_ended():
     rows = re.findall(r"^\| `(.+?)` \| .+ \| `(.+?)` \|$", section("faults.md", "Choose a fault"), re.MULTILINE)
     assert rows

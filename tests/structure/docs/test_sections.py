@@ -8,7 +8,7 @@ import pytest
 
 from tests.support.machine import ROOT
 
-pytestmark = pytest.mark.consistency
+pytestmark = pytest.mark.quick
 
 PAGES = sorted(path for folder in ("", "reference", "internals") for path in (ROOT / "docs" / folder).glob("*.md"))
 CODE_BLOCK = re.compile(r"^```.*?^```$", re.MULTILINE | re.DOTALL)

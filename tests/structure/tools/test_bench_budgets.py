@@ -44,7 +44,7 @@ def test_make_bench_release_fails_if_this_tree_is_slower_than_the_last_release(m
     assert compared == [RELEASES[-2].commit]
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_a_figure_without_a_fixed_budget_has_one_relative_to_the_last_release():
     assert budgets_for(40) == BUDGETS
     unbounded = {name for name, budget in budgets_for(100).items() if budget == RATIO_ONLY}

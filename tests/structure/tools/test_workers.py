@@ -6,7 +6,6 @@ import tempfile
 from contextlib import nullcontext
 from math import inf
 from pathlib import Path
-from types import SimpleNamespace
 
 import pytest
 
@@ -22,25 +21,23 @@ def machine_with(monkeypatch):
         monkeypatch.setattr(workers, "usable_memory", lambda: gib * GIB)
 
     monkeypatch.delenv(workers.VARIABLE, raising=False)
-    monkeypatch.setattr(suites, "IS_SOAK", False)
     return resize
 
 
 @pytest.mark.parametrize(
-    ("suite", "cores", "gib", "expected"),
+    ("cores", "gib", "expected"),
     [
-        ("long", 2, 3.8, 3),
-        ("quick", 2, 3.8, 2),
-        ("system", 16, 64, 17),
-        ("system", 16, 15.5, 7),
-        ("long", 8, 2, 2),
-        ("long", 8, 0.5, 1),
-        ("long", 8, inf, 9),
+        (2, 3.8, 3),
+        (16, 64, 17),
+        (16, 15.5, 7),
+        (8, 2, 2),
+        (8, 0.5, 1),
+        (8, inf, 9),
     ],
 )
-def test_cores_and_memory_decide(machine_with, suite, cores, gib, expected):
+def test_cores_and_memory_decide(machine_with, cores, gib, expected):
     machine_with(cores, gib)
-    assert suites.pytest_xdist_auto_num_workers(SimpleNamespace(option=SimpleNamespace(suite=suite))) == expected
+    assert suites.pytest_xdist_auto_num_workers() == expected
 
 
 def test_a_variable_overrides_both(machine_with, monkeypatch):
@@ -56,13 +53,12 @@ def test_an_invalid_number_is_refused(monkeypatch, value):
         workers.worker_count()
 
 
-@pytest.mark.parametrize("target", ["test-long", "test-system", "test-selected", "soak-tests"])
+@pytest.mark.parametrize("target", ["test-rest", "soak"])
 def test_no_long_target_fixes_the_number(target):
     recipe = subprocess.check_output(["make", "--dry-run", target], cwd=ROOT, text=True)
     assert recipe.count(" -n auto ") == recipe.count(" -m pytest ") > 0
 
 
-@pytest.mark.slow
 def test_a_pool_deletes_the_files_of_its_processes():
     with workers.process_pool(nullcontext) as pool:
         assert pool.submit(os.getpid).result() != os.getpid()

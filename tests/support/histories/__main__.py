@@ -8,7 +8,6 @@ from collections.abc import Generator
 from contextlib import closing
 
 from tests.support.histories.runs import Outcome, prepared_process, run_seed
-from tests.support.tools.ledger import Ledger
 from tests.support.tools.workers import process_pool
 
 PROGRESS_EVERY = 10  # histories
@@ -32,23 +31,18 @@ def outcomes_of(seeds: list[int], *, is_replay: bool) -> Generator[Outcome]:
         yield from pool.map(run_seed, seeds)
 
 
-def run_seeds(seeds: list[int], failures_max: int, ledger: Ledger | None = None) -> bool:
-    """Return whether all histories passed. Those that passed according to `ledger` are not repeated."""
+def run_seeds(seeds: list[int], failures_max: int) -> bool:
+    """Return whether all histories passed."""
     from tests.support.histories.faults import FAULTS
     from tests.support.histories.operations import WEIGHTS
 
     counts, failed, cpu_seconds = Counter[str](), [], 0.0
-    passed = ledger.passed() if ledger else {}
-    remaining = [seed for seed in seeds if f"history {seed}" not in passed]
-    with closing(outcomes_of(remaining, is_replay=len(seeds) == 1)) as outcomes:
+    with closing(outcomes_of(seeds, is_replay=len(seeds) == 1)) as outcomes:
         for number, seed in enumerate(seeds, 1):
-            name = f"history {seed}"
-            outcome = Outcome(Counter(passed[name]["steps"]), "", 0) if name in passed else next(outcomes)
+            outcome = next(outcomes)
             if outcome.failure:
                 print(outcome.failure, flush=True)
                 failed.append(seed)
-            elif ledger and name not in passed:
-                ledger.add(name, passed=True, steps=outcome.steps)
             counts.update(outcome.steps)
             cpu_seconds += outcome.cpu_seconds
             is_last = number == len(seeds) or len(failed) >= failures_max
@@ -72,12 +66,9 @@ def main() -> None:
     parser = ArgumentParser(prog="python -m tests.support.histories", description=__doc__)
     parser.add_argument("seeds", nargs="*", type=seed_range, default=[range(1000)], help="such as 7 or 0-999")
     parser.add_argument("--max-failures", type=int, default=5, help="stop after this many failed histories")
-    parser.add_argument("--ledger", type=Ledger, help="store results in this file, and omit what has passed")
     options = parser.parse_args()
     with prepared_process():
-        has_passed = run_seeds(
-            [seed for seeds in options.seeds for seed in seeds], options.max_failures, options.ledger
-        )
+        has_passed = run_seeds([seed for seeds in options.seeds for seed in seeds], options.max_failures)
     sys.exit(not has_passed)
 
 

@@ -1,5 +1,4 @@
-"""The programs that the tests need besides Python, and the division of the tests that follows from them.
+"""The programs that the tests need besides Python, and the plugins that set up a run.
 
-`table.py` lists the programs, `install.py` installs them, and `suites.py` gives each test to one make target.
-`selection.py` chooses the files of CI, and `resume.py` lets `make check` and `make soak` continue an earlier run.
+`table.py` lists the programs, and `install.py` installs them.
 """

@@ -25,7 +25,7 @@ from tests.support.teaching.campus.modes import Canvas, Moodle
 from tests.support.teaching.campus.platform import running_platform
 from tests.support.teaching.classroom.buttons import press
 
-pytestmark = [pytest.mark.slow, pytest.mark.system]
+pytestmark = pytest.mark.system
 
 STUDENT, REASON = "Student 1", "The ticket was unclear"
 

@@ -19,7 +19,7 @@ from tests.support.teaching.campus.browser_steps import (
 from tests.support.teaching.campus.platform import running_platform
 from tests.support.teaching.classroom.buttons import press
 
-pytestmark = [pytest.mark.slow, pytest.mark.system]
+pytestmark = pytest.mark.system
 
 
 def assign_exam(owner):

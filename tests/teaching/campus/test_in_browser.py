@@ -16,7 +16,7 @@ from tests.support.teaching.campus.platform import running_platform
 from tests.support.teaching.classroom.buttons import press
 from tests.support.tools.table import TOOLS
 
-pytestmark = [pytest.mark.slow, pytest.mark.system]
+pytestmark = pytest.mark.system
 
 SECRET = "a secret: with/signs+"
 PROVIDER = """

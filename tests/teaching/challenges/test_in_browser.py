@@ -11,7 +11,7 @@ from tests.support.web.dashboard.fixtures import browser
 from tests.support.web.dashboard.role_card import perform
 
 __all__ = ["browser"]
-pytestmark = [pytest.mark.slow, pytest.mark.system]
+pytestmark = pytest.mark.system
 
 LAPTOP = {"width": 1366, "height": 650}
 PATIENCE = 90_000  # milliseconds

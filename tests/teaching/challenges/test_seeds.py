@@ -20,7 +20,7 @@ from tests.support.analysis.by_hand import Player
 from tests.support.wall_clock import stop_wall_clock
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 CHALLENGE = challenge_named(DEFAULT)
 SEEDS = range(1, 6)

@@ -19,7 +19,7 @@ from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.classroom.graded_labs import begun, goals, play, with_goals
 from tests.support.teaching.labs.drills.runs import NAME, broken_cluster, learner  # noqa: F401
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 KILL = "kill node/worker-1"
 

@@ -12,7 +12,7 @@ from core.models.limits import GUEST
 from core.teaching.classes.enrollment import roster
 from core.web.common.guards import rate_limits
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture

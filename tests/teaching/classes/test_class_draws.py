@@ -14,7 +14,7 @@ from tests.support.teaching.classroom.assignments import Assigned, in_hours
 from tests.support.teaching.classroom.exam_tasks import choose
 from tests.support.teaching.classroom.topics import assign
 
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.long]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 class Midterm(Assigned):

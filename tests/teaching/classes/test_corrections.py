@@ -28,7 +28,7 @@ from tests.support.teaching.classroom.exam_tasks import TASK, results
 
 __all__ = ["work"]  # fixtures
 
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.long]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def exam_without_clusters(name, seed):

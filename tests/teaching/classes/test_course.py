@@ -15,7 +15,7 @@ from core.teaching.classes import dates
 from core.teaching.runs.activities import assign_cluster
 from core.web.common.access.student_sessions import record_seen
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 ROSTER = "Matrikelnummer;Name\n007;Kim Lee\n008;Kim Lee\n009;=Özge\n".encode()
 ZONE, DAY = "Europe/Berlin", 86_400

@@ -15,7 +15,7 @@ from playwright.sync_api import Browser, Page, expect
 from tests.support.chromium import PATIENCE, chromium
 from tests.support.machine import ROOT, Machine
 
-pytestmark = [pytest.mark.slow, pytest.mark.system]
+pytestmark = pytest.mark.system
 
 DOCUMENT = (ROOT / "docs/first-class.md").read_text()
 STEPS = DOCUMENT.partition("\n1. ")[2].partition("\n## ")[0]

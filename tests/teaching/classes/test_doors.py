@@ -32,7 +32,7 @@ from tests.support.teaching.classroom.people import OUTSIDERS, People, allow_emb
 from tests.support.teaching.classroom.routes import ROUTES, SAMPLES, is_refused
 from tests.support.web.dashboard.routes.policies import POLICIES
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture
@@ -44,7 +44,7 @@ def people(settings: Any, monkeypatch: pytest.MonkeyPatch) -> People:
     return gather()
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_each_door_of_a_cluster_is_kept_for_it() -> None:
     for route in ROUTES:
         named = {name for name, converter in route.pattern.converters.items() if isinstance(converter, ClusterName)}

@@ -51,7 +51,6 @@ def test_a_drill_that_no_student_has_started_has_a_page():
     assert f"assignments/{assigned.number}/results/" in assigned.teacher.get(assigned.base).text
 
 
-@pytest.mark.long
 def test_the_results_of_an_outage_have_the_time_and_the_failed_requests():
     assigned = Assigned("drill/every-page-is-not-found")
     repair_after(assigned, 65)
@@ -61,7 +60,6 @@ def test_the_results_of_an_outage_have_the_time_and_the_failed_requests():
     assert [each for each in ("Ada", "1:05", f"{int(row['failed_requests']):,}") if each not in page_of(assigned)] == []
 
 
-@pytest.mark.long
 def test_a_drill_without_users_has_no_failed_requests_and_outlives_its_cluster():
     assigned = Assigned("drill/service-unreachable")
     repair_after(assigned, 20)

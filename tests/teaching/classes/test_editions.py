@@ -153,7 +153,6 @@ def test_an_upgraded_exam_keeps_its_upload_and_its_built_in_task(folder):
     assert "httpGet" not in lab_named(PROBES, edition=exam.edition).steps[0].text
 
 
-@pytest.mark.long
 def test_a_model_repair_of_the_assigned_release_still_passes():
     work = Assigned(f"drill/{PROBES}")
     upgrade("0.2.0")
@@ -169,7 +168,6 @@ def test_a_model_repair_of_the_assigned_release_still_passes():
     assert "depends on a new check" in page_of(work).text
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(("commit", "count"), list(zip(ARCHIVED, (12, 97, 176, 196, 196, 205, 211), strict=True)))
 def test_every_released_exercise_loads(commit, count):
     labs = [lab_named(name, edition=commit) for name in registry.pinned_folders(commit)]

@@ -23,7 +23,7 @@ from tests.support.teaching.labs.drills.runs import NAME
 
 __all__ = ["shared"]
 
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.long]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 BUTTON_REPAIR = "== repair: button\n> kill node/worker-1\n"
 

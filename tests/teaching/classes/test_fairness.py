@@ -21,7 +21,7 @@ from core.teaching.runs.report import spreadsheet
 from tests.support.teaching.classroom.graded_labs import begun, goals, graded, play, with_goals
 from tests.support.teaching.classroom.people import student_in
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 GUESS, GUESS_TITLE = "One dies", "What if the leader fails?"  # the id and the title of one step
 TASK = "open Kill the leader, and write"

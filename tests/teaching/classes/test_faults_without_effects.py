@@ -9,7 +9,7 @@ from core.teaching.attribution.authors import teacher_faults
 from core.teaching.runs.grading import NO_EFFECTS, NOT_SHOWN
 from tests.support.teaching.classroom.graded_labs import begun, goals, graded, play
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 
 def change_faults(change):

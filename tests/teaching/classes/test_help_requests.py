@@ -25,7 +25,6 @@ def own_address():
     return f"/me/help/{assignment.code}/?assignment={assignment.pk}"
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("activity", ["lab/why-three", "cluster/managed", "game-day/losing-a-node"])
 def test_the_page_of_an_assignment_has_the_button(activity):
     work = Assigned(activity)
@@ -54,7 +53,6 @@ def test_asking_twice_keeps_the_time_and_withdrawing_is_no_answer():
     assert "every 5s" not in button
 
 
-@pytest.mark.long
 def test_an_assistant_answers_a_request_and_the_student_sees_it():
     work, _, assistant, outsider = staffed()
     work.browser.post(own_address(), {"action": "ask"})

@@ -54,7 +54,6 @@ def test_a_lab_overrides_its_class_and_the_class_the_server(client, tmp_path, se
     assert "only images that are in the catalog or described exist" in asked(moment_of(world), "pod/default/d")[0]
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("kind", ["drill", "exam", "game-day"])
 def test_every_kind_of_assignment_gets_the_images_of_its_class(kind):
     course = Course.objects.create(code="ABCDE", opened=0, images={"a": saying("class")}, has_known_images_only=True)

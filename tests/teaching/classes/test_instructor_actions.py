@@ -33,7 +33,7 @@ from tests.support.terminal.workstation.learner import learner_at
 from tests.support.web.dashboard.hand import client_of
 from tests.support.web.dashboard.recorded_site import in_virtual_time
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 SHOP = "objects.deployments.filter(d, d.metadata.name == 'shop')"
 PODS = "objects.pods.filter(p, p.metadata.name.startsWith('shop-'))"

@@ -21,7 +21,7 @@ from core.web.common import body_limits
 from core.web.common.guards import rate_limits
 from core.web.dashboard.socket_guard import admitted
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture

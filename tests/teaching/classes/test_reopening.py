@@ -30,7 +30,7 @@ from tests.support.teaching.labs.drills.exams import outcomes
 
 __all__ = ["shared", "work"]
 
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.long]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def test_a_student_continues_after_the_closing_date_and_is_not_late(work):

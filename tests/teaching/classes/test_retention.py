@@ -10,7 +10,7 @@ from core.teaching.classes.expiry import retention
 from core.teaching.classes.grading import scores
 from core.teaching.exercise_format.loading.registry import lab_named
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 DAY = 86_400
 NEW_YEAR = 4_102_444_800  # 2100

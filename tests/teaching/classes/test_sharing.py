@@ -20,7 +20,7 @@ from tests.support.teaching.classroom.people import address_of
 from tests.support.web.dashboard.demo import working_world
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 SECRET = "open-sesame"
 

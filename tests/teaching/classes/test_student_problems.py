@@ -130,7 +130,6 @@ def test_only_the_part_of_a_pause_after_the_start_is_left_out():
     assert [unpaused_seconds(pauses, since, 40) for since in (0, 15, 25, 35)] == [20, 10, 5, 0]
 
 
-@pytest.mark.long
 def test_the_students_own_incident_comes_before_the_instructors(client, wall_clock):
     assignment = assignments.add(courses.create(), "lab", "why-three", assignments.Schedule())
     cluster = roster.join(assignment, "Student 1").cluster
@@ -144,7 +143,6 @@ def test_the_students_own_incident_comes_before_the_instructors(client, wall_clo
     assert "controller-manager: stopped" not in row
 
 
-@pytest.mark.long
 def test_a_web_process_that_gets_only_the_requests_for_the_rows_keeps_them_current(client, wall_clock):
     assignment = assignments.add(courses.create(), "lab", "why-three", assignments.Schedule())
     cluster = roster.join(assignment, "Student 1").cluster
@@ -155,7 +153,6 @@ def test_a_web_process_that_gets_only_the_requests_for_the_rows_keeps_them_curre
     assert "controller-manager: stopped" not in rows(client, assignment)[0]
 
 
-@pytest.mark.long
 def test_a_row_shows_the_failed_requests_of_an_outage(client, wall_clock):
     assignment = assignments.add(courses.create(), "drill", OUTAGE, assignments.Schedule())
     cluster = roster.join(assignment, "Student 1").cluster

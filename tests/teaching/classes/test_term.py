@@ -20,7 +20,7 @@ from tests.support.chromium import chromium
 from tests.support.machine import Machine
 from tests.support.teaching.classroom.buttons import press
 
-pytestmark = [pytest.mark.slow, pytest.mark.system]
+pytestmark = pytest.mark.system
 
 ZONE, DAY = "Europe/Berlin", 86_400
 ROSTER = (

@@ -17,7 +17,7 @@ from tests.support.hostile.packs import SOUND
 from tests.support.teaching.classroom.staff import login, upload
 from tools.site.demos import select_demos
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 SCRIPT = "# My title\n# About.\n\n> cluster --members 1 --workers 0\n\n# First.\n\n> kubectl get ns\n# Second.\n"
 FAILING = SCRIPT.replace("get ns", "get pod none")

@@ -8,7 +8,7 @@ from core.teaching.demos.script_registry import script_named
 from tests.support.teaching.labs.demo_claims import drawn_in, scene_problems
 from tests.support.teaching.labs.playing import settle, shown
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 ROLES_ASKED = (ManualRole.REPLICA_SET, ManualRole.SCHEDULER, ManualRole.NODE_LIFECYCLE)
 

@@ -10,9 +10,6 @@ from core.teaching.demos.virtual import VirtualDemo
 from core.teaching.parsing.text import html
 from core.teaching.topics.topics import topics
 from tests.support.teaching.labs.demo_claims import DRAWN, NAMES, drawn_in, scene_problems
-from tests.support.translations import required_translations
-
-pytestmark = pytest.mark.long
 
 
 @pytest.mark.django_db(transaction=True)
@@ -38,10 +35,10 @@ def test_has_the_form(name: str) -> None:
     assert 3 <= script.minutes <= 5
     english, german = captions_in(script, "en"), captions_in(script, "de")
     assert [each for each in english + german if len(each.split()) > 30] == []
-    assert required_translations(set(english) & set(german)) == []
+    assert set(english) & set(german) == set()
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_every_topic_has_a_demo() -> None:
     assert [topic.name for topic in topics() if not topic.demos] == []
     assert sorted(name for topic in topics() for name in topic.demos) == NAMES

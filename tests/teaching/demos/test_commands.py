@@ -12,8 +12,6 @@ from django.core.management import CommandError, call_command
 from core.models import Cluster
 from core.teaching.demos.script_registry import demo_scripts
 
-pytestmark = pytest.mark.long
-
 SCRIPT = (
     "# My title\n# About.\n\n> cluster --members 1 --workers 0\n\n# First.\n\n> kubectl get namespaces\n# Second.\n"
 )

@@ -13,7 +13,7 @@ from core.teaching.demos.virtual import POLL, DemoCluster
 from tests.support.teaching.labs.demo_claims import NAMES, drawn_in, scene_problems
 from tests.support.teaching.labs.playing import settle, shown
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 SEED = os.environ.get("DEMO_SEED", "1")
 DISTURBANCES = ("scale", "delete", "kill", "skip", "jump", "back")

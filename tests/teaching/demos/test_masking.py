@@ -13,7 +13,7 @@ from core.teaching.demos.export.page import export_demo
 from core.teaching.demos.script import read_script
 from tests.support.teaching.labs.script_lines import demo_text
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 SCRIPT = r"""# Secrets
 # Every long confidential value contains QZ.

@@ -24,7 +24,7 @@ from tests.support.teaching.labs.script_lines import demo_text
 from tests.support.teaching.labs.words import PlayedWorld
 from tests.support.terminal.workstation.learner import learner_at
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 SCENES = [f"> echo {name} >> log; kubectl create configmap {name}\n> cat log\n> run 2s" for name in "abcd"]
 

@@ -16,7 +16,7 @@ from tests.support.axe import violations
 from tests.support.chromium import chromium
 from tests.support.teaching.labs.exports import EVERY_VIEW, open_scene
 
-pytestmark = [pytest.mark.slow, pytest.mark.system]
+pytestmark = pytest.mark.system
 
 LAST = len(EVERY_VIEW.acts)
 PODS = '#picture [data-inspect^="pod/default/"]'

@@ -22,7 +22,7 @@ from tests.support.terminal.workstation.learner import learner_at
 from tests.support.web.dashboard.hand import kubectl
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 SERVICE = """kubectl apply -f - <<EOF
 apiVersion: v1

@@ -11,7 +11,7 @@ from tests.support.web.dashboard.hand import kubectl
 from tests.support.web.dashboard.views.htmx import HTMX
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 ROLES = (ManualRole.REPLICA_SET, ManualRole.SCHEDULER, ManualRole.ENDPOINT_SLICE)
 NODES = "kubectl get pods -o jsonpath={..spec.nodeName}"

@@ -29,7 +29,6 @@ pytestmark = pytest.mark.django_db(transaction=True)
 SETTINGS = "apiVersion: v1\nkind: ConfigMap\n\n# a comment\nmetadata: {name: settings}\ndata: {color: %s}\n"
 
 
-@pytest.mark.long
 def test_messy_session_plays_again(client, tmp_path):
     world = World(members=3, workers=2, seed=7)
     kubectl(world, "create deployment web --image=nginx:1.27")
@@ -76,7 +75,6 @@ def test_messy_session_plays_again(client, tmp_path):
     ]
 
 
-@pytest.mark.long
 def test_script_has_no_secret_value(client, tmp_path):
     world = World(members=1, workers=1)
     kubectl(world, "create secret generic initial --from-literal=key=hunter-0")
@@ -108,7 +106,6 @@ def test_script_has_no_secret_value(client, tmp_path):
     assert (value[:8], table.count("secret/"), "Running" in table) == ("REDACTED", 5, True)
 
 
-@pytest.mark.long
 def test_script_has_only_your_commands_since_the_reset(client, tmp_path, django_user_model):
     world = World(members=1, workers=0)
     assert "no command or fault" in save(client, world).text
@@ -125,7 +122,6 @@ def test_script_has_only_your_commands_since_the_reset(client, tmp_path, django_
     assert [output for _, output in played(response, tmp_path)] == ["kept"]
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("has_checkpoint", [True, False])
 def test_healthy_kubeadm_cluster_needs_no_set_up(client, has_checkpoint):
     world = World(members=1, workers=1, layout="kubeadm", profile="classroom")
@@ -148,7 +144,6 @@ def logged(world, *lines, files=None):
         UserCommand.objects.create(cluster=cluster, home_id=home_of_user(None), text=line, **entry)
 
 
-@pytest.mark.long
 def test_script_has_no_credential_that_no_secret_stores(client):
     world = World(members=1, workers=1)
     kubectl(world, "create configmap initial --from-literal=password=hunter-a")
@@ -173,7 +168,6 @@ def test_script_has_no_credential_that_no_secret_stores(client):
     assert [each for each in ("a=$X", "> ssh", "Token: false", "password=keys/a") if each not in text] == []
 
 
-@pytest.mark.long
 def test_each_secret_value_has_its_own_placeholder(client, tmp_path):
     world = World(members=1, workers=0)
     kubectl(world, "create secret generic a --from-literal=password=hunter-1")
@@ -185,7 +179,6 @@ def test_each_secret_value_has_its_own_placeholder(client, tmp_path):
     assert outputs == ["REDACTED0001", "REDACTED0002", "REDACTED0001"]
 
 
-@pytest.mark.long
 def test_settings_and_earlier_files_are_listed(client):
     world = World(members=1, workers=1, without=("metrics-server",))
     wait(world, 5)
@@ -196,7 +189,6 @@ def test_settings_and_earlier_files_are_listed(client):
     assert listed == ["add-on/metrics-server", "admission/AlwaysPullImages", "node:/srv/old"]
 
 
-@pytest.mark.long
 def test_canceled_drain_is_a_scene(client, tmp_path):
     world = World(members=1, workers=1)
     kubectl(world, "create deployment web --image=nginx:1.27")
@@ -207,7 +199,6 @@ def test_canceled_drain_is_a_scene(client, tmp_path):
     assert "was canceled" in played(save(client, world), tmp_path)[-1][1]
 
 
-@pytest.mark.long
 def test_names_and_variables_do_not_break_the_script(client, tmp_path):
     world = World(members=1, workers=0)
     logged(world, "mypod=1", "", "echo ${mypod}", files={"a/" * 130 + "b": "1"})
@@ -215,7 +206,6 @@ def test_names_and_variables_do_not_break_the_script(client, tmp_path):
     assert played(save(client, world), tmp_path)[-1][1] == "1"
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(
     ("module", "limit", "value"), [(virtual, "WAIT_MAX", 8), (jobs, "SIZE_MAX", 600)], ids=["time", "size"]
 )
@@ -228,7 +218,6 @@ def test_script_is_shortened_to_the_limits(monkeypatch, module, limit, value):
     assert "kubectl run last …: the demo would be too long" in script.decode()
 
 
-@pytest.mark.long
 def test_script_has_no_needless_variable_or_scene(client, tmp_path):
     world = World(members=3, workers=2)
     kubectl(world, "create deployment web --image=nginx:1.27 --replicas=2")

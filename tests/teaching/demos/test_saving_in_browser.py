@@ -1,14 +1,11 @@
 """Save as demo on a running instance."""
 
-import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, expect
 
 from core.lib.releases import CURRENT_RELEASE
 from tests.support.machine import Machine
 from tests.support.web.dashboard.menus import from_menu
-
-pytestmark = pytest.mark.slow
 
 
 def test_menu_item_downloads_a_script(empty_machine: Machine, browser: Browser) -> None:

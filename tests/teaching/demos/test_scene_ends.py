@@ -21,7 +21,7 @@ from core.teaching.demos.views import start_demo
 from core.teaching.demos.virtual import VirtualDemo
 from tests.support.teaching.labs.script_lines import demo_text
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 NEVER = "within 900s objects.pods.size() == 99"
 

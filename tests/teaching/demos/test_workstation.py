@@ -5,7 +5,7 @@ import pytest
 from core.teaching.demos.script import read_script
 from core.teaching.demos.virtual import VirtualDemo
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 SCRIPT = """# Files
 # For a test.

@@ -8,10 +8,8 @@ from core.teaching.drills.mutants.registry import MUTATIONS
 from core.teaching.drills.mutants.report import check_mutants
 from core.teaching.drills.proofs import SEEDS, seeds_to_prove
 from core.teaching.exercise_format.loading.loader import lab_name
-from tests.support.soak import cases
+from tests.support.soak import sweep
 from tests.support.teaching.labs.drills.proving import FOLDERS
-
-pytestmark = pytest.mark.long
 
 SHUFFLED = sorted(FOLDERS, key=lambda folder: random.Random(folder.name).random())  # a new drill moves no other
 
@@ -23,7 +21,7 @@ def assert_no_problems(folder, mutations):
     return notes
 
 
-@pytest.mark.parametrize("folder", [SHUFFLED[index] for index in cases(3, len(FOLDERS))], ids=lab_name)
+@pytest.mark.parametrize("folder", sweep(SHUFFLED, SHUFFLED[:3]), ids=lab_name)
 def test_only_recorded_mutants_survive(folder):
     assert_no_problems(folder, tuple(MUTATIONS))
 

@@ -2,14 +2,13 @@
 
 from core.teaching.exercise_format.loading.registry import drill_catalog, lab_catalog, lab_named
 from tests.support.teaching.labs.drills.proving import FOLDERS
-from tests.support.translations import required_translations
 
 
 def test_every_drill_is_listed_translated_and_not_among_the_labs():
     drills, problems = drill_catalog()
     assert not problems
     assert len(drills) == len(FOLDERS) == len({lab.title for lab in drills.values()})
-    assert required_translations(name for name, lab in drills.items() if lab.translations.lacking != {"de": 0}) == []
+    assert [name for name, lab in drills.items() if lab.translations.lacking != {"de": 0}] == []
     assert drills.keys().isdisjoint(lab_catalog().labs)
 
 

@@ -12,7 +12,7 @@ from tests.support.teaching.labs.drills.exams import Candidate, four_tasks, outc
 from tests.support.teaching.labs.drills.instructor import send, world_of
 from tests.support.teaching.labs.drills.runs import learner  # noqa: F401
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def test_instructors_repair_does_not_pass(learner):  # noqa: F811

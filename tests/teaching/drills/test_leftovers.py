@@ -138,7 +138,6 @@ def test_tidy_solution_is_checked_once(tmp_path, monkeypatch):
     assert (found.earned, found.notes) == (1, ())
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("seed", cases(4, 24))
 def test_model_repair_passes_with_leftovers(seed):
     folder = next(each for each in SHUFFLED[seed::24] if not read_lab(each).drill.requires)

@@ -19,8 +19,6 @@ from core.teaching.parsing.fields import BadLab
 from core.teaching.scripts.scenario import Exchange
 from core.teaching.scripts.virtual_cluster import START
 
-pytestmark = pytest.mark.long
-
 CARD = """title: Set a mode
 about: Its goals ignore most of the work.
 release: 0.3.0

@@ -1,14 +1,11 @@
 """On a small laptop, an outage opens with its failures, and each link of its debrief has its diagram."""
 
-import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, expect
 
 from tests.support.machine import Machine
 from tests.support.manual_pictures.teaching import run_command
 from tests.support.web.dashboard.scenes.activities import SMALL_LAPTOP
-
-pytestmark = pytest.mark.slow
 
 NAME = "sessions-no-longer-start"
 TIMEOUT = 60_000  # milliseconds

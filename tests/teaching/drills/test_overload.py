@@ -14,8 +14,6 @@ from core.teaching.scripts.script import read_script
 from tests.support.teaching.labs.drills.runs import NAME, SEED, broken_cluster
 from tests.support.teaching.labs.drills.verdicts import drill_in
 
-pytestmark = pytest.mark.long
-
 CHATTER = "while true; do date > /tmp/d; nslookup kubernetes; sleep 0.1; done"
 
 

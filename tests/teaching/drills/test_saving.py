@@ -50,7 +50,6 @@ def test_merge_patch_has_only_the_differences():
     }
 
 
-@pytest.mark.long
 @pytest.mark.django_db(transaction=True)
 def test_broken_cluster_becomes_a_proven_drill(client, tmp_path, monkeypatch):
     monkeypatch.setattr(views, "SEEDS", [1])

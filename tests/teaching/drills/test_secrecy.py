@@ -88,7 +88,7 @@ COMPONENT_FAULTS = """== setup
 """
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_every_route_and_panel_is_classified():
     """If this fails, decide whether the new route or panel can give the cause of a drill away."""
     reachable = {name for name, policy in POLICIES.items() if policy.permission != Permission.TEACH}

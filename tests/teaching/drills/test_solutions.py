@@ -5,20 +5,19 @@ import random
 import pytest
 
 from core.teaching.exercise_format.loading.loader import lab_name
-from tests.support.soak import cases
+from tests.support.soak import sweep
 from tests.support.teaching.labs.drills.proving import FOLDERS
 from tests.support.teaching.labs.drills.solutions.grading import grade
 from tests.support.teaching.labs.drills.solutions.parsing import CASES, read_solutions
-
-pytestmark = pytest.mark.long
 
 NAMES = sorted(
     (path.stem for path in sorted(CASES.glob("*"))), key=lambda name: random.Random(f"solutions {name}").random()
 )
 BY_NAME = {folder.name: folder for folder in FOLDERS}
+FOLDERS = [BY_NAME[name] for name in NAMES]
 
 
-@pytest.mark.parametrize("folder", [BY_NAME[NAMES[index]] for index in cases(2, len(NAMES))], ids=lab_name)
+@pytest.mark.parametrize("folder", sweep(FOLDERS, FOLDERS[:2]), ids=lab_name)
 def test_solutions_get_their_results(folder):
     solutions = list(read_solutions(folder))
     results = list(grade(folder, solutions))

@@ -22,7 +22,6 @@ from tests.support.analysis.incidents.predictions import last_estimate
 RATE, SECONDS = 30, 70
 
 
-@pytest.mark.long
 @pytest.mark.django_db(transaction=True)
 def test_lost_node_fails_the_same_requests():
     lab = lab_named("losing-a-node")

@@ -75,7 +75,6 @@ def edited(tmp_path, old, new):
     return lesson.parent
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("more", cases(1, 4))
 def test_designs_are_proven(more):
     notes = list(proofs.prove(FOLDER, 1 + more, None if more else 2))
@@ -83,7 +82,6 @@ def test_designs_are_proven(more):
     assert notes[0].text.endswith("Deploy an application that has a Service.")
 
 
-@pytest.mark.long
 def test_shortcuts_keep_a_run_from_starting():
     state = changed(
         hardened(),
@@ -105,7 +103,6 @@ def test_shortcuts_keep_a_run_from_starting():
     ]
 
 
-@pytest.mark.long
 def test_hidden_parts_and_own_descriptions_do_not_count():
     state = changed(
         hardened(),
@@ -129,7 +126,6 @@ def test_hidden_parts_and_own_descriptions_do_not_count():
     ]
 
 
-@pytest.mark.long
 def test_throttled_service_cannot_lower_the_rate():
     state = changed(
         empty(),
@@ -140,7 +136,6 @@ def test_throttled_service_cannot_lower_the_rate():
     assert measured(state).problems == ["The Service slow must be able to serve 12 requests per second."]
 
 
-@pytest.mark.long
 def test_application_with_a_database_and_a_job_can_pass():
     container = "{name: redis, readinessProbe: {tcpSocket: {port: 6379}}, lifecycle: {preStop: {sleep: {seconds: 5}}}}"
     state = changed(
@@ -155,7 +150,6 @@ def test_application_with_a_database_and_a_job_can_pass():
     assert (result.problems, result.missed, result.cpu) == ((), [], 600)
 
 
-@pytest.mark.long
 def test_service_behind_the_entry_point_counts_without_users():
     lines = (*SHOP, "kubectl expose deployment shop", "kubectl set env deployment/web SHOP_URL=http://shop")
     result = measured(changed(hardened(), *lines))
@@ -163,7 +157,6 @@ def test_service_behind_the_entry_point_counts_without_users():
     assert list(result.report["services"]) == ["default/web"]
 
 
-@pytest.mark.long
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize(("extra", "fault"), [("worst-node", "node"), ("drain-all", "drain")])
 def test_data_that_only_an_extra_run_loses_misses_its_fault(extra, fault):
@@ -196,7 +189,6 @@ def test_store_that_loses_its_data_misses_the_limit_without_an_outage():
     assert result.report["rows"][0]["lost_data"] == ("Deployment/default/couchdb",)
 
 
-@pytest.mark.long
 def test_description_counts_only_if_the_game_day_started_with_it():
     described = changed(hardened(), DESCRIBE, "kubectl rollout restart deployment web")
     assert measured(described, first=described).is_met
@@ -204,7 +196,6 @@ def test_description_counts_only_if_the_game_day_started_with_it():
     assert "Only your teacher" in measured(changed(described, "kubectl delete configmap image.web")).problems[0]
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(
     ("limits", "lines"),
     [
@@ -239,7 +230,6 @@ def test_invalid_step_is_reported(tmp_path, old, new, message):
         read_lab(edited(tmp_path, old, new))
 
 
-@pytest.mark.long
 @pytest.mark.django_db(transaction=True)
 def test_student_misses_meets_and_is_ranked(client, settings, tmp_path, monkeypatch):
     settings.LABS = [edited(tmp_path, LIMITS, "  drain: 0\n").parent]
@@ -277,7 +267,6 @@ def test_student_misses_meets_and_is_ranked(client, settings, tmp_path, monkeypa
     assert "used your share" in learner.do("start-experiment")
 
 
-@pytest.mark.long
 @pytest.mark.django_db(transaction=True)
 def test_long_run_delays_no_check_and_stops_when_it_is_deleted(monkeypatch):
     started, finish = Queue(), threading.Event()
@@ -314,7 +303,6 @@ def test_long_run_delays_no_check_and_stops_when_it_is_deleted(monkeypatch):
             checks.wait(each)
 
 
-@pytest.mark.long
 @pytest.mark.django_db(transaction=True)
 def test_run_with_an_unreadable_checkpoint_ends(monkeypatch):
     monkeypatch.setattr(starting, "first_state", lambda *_: hardened())

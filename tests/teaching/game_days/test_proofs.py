@@ -10,7 +10,6 @@ from core.teaching.exercise_format.loading.registry import GAME_DAYS, game_day_c
 from core.teaching.game_days import proofs
 from core.teaching.scripts.script import read_script
 from tests.support.soak import cases
-from tests.support.translations import required_translations
 
 FOLDERS = sorted(path for path in GAME_DAYS.iterdir() if path.is_dir() and "own-application" not in path.name)
 
@@ -34,7 +33,6 @@ def scale_commands(folder):
             replicas += 1
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("more", cases(1, 4))
 @pytest.mark.parametrize("folder", FOLDERS, ids=lambda folder: folder.name)
 def test_game_day_is_proven_and_no_scale_command_wins_it(folder, more):
@@ -45,10 +43,10 @@ def test_game_day_is_proven_and_no_scale_command_wins_it(folder, more):
     assert len(notes) >= 4
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_game_days_are_translated_and_not_among_the_labs():
     game_days = game_day_catalog()
     assert list(game_days) == ["losing-a-node", "losing-a-zone", "bad-rollout", "traffic-spike", "your-own-application"]
     assert [problem for lab in game_days.values() for problem in lab.translations.problems] == []
-    assert required_translations(name for name, lab in game_days.items() if lab.translations.lacking != {"de": 0}) == []
+    assert [name for name, lab in game_days.items() if lab.translations.lacking != {"de": 0}] == []
     assert game_days.keys().isdisjoint(lab_catalog().labs)

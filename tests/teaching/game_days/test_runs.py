@@ -114,7 +114,6 @@ def test_learner_misses_rewinds_meets_and_compares(client, monkeypatch):
     assert [client.get(f"{learner.url}runs?left={bad}").status_code for bad in ("3", "x", "")] == [404] * 3
 
 
-@pytest.mark.long
 def test_instructors_design_does_not_count(client):
     learner = Learner(client, client.post("/labs/short/").url)
     LabRun.objects.update(has_teacher_faults=True)

@@ -11,7 +11,6 @@ from core.teaching.labs import step_state
 from core.teaching.labs.feedback import with_reasons, without_answers
 from tests.support.teaching.labs.catalog import CATALOGUE
 from tests.support.teaching.labs.small_lessons import general_feedback, played, shown, task, write_steps
-from tests.support.translations import required_translations
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -130,7 +129,7 @@ def test_mistake_gets_a_reason_in_both_languages(tmp_path, goal, commands, expec
             german = translate_noted(shown(player).split(" | ")[-1])
     assert " | ".join(rest) == before
     assert expected in reason
-    assert required_translations({"the", "this", "has", "is"} & set(german.lower().split())) == []
+    assert {"the", "this", "has", "is"} & set(german.lower().split()) == set()
 
 
 def test_goal_that_is_not_begun_and_a_requested_fault_get_no_reason(tmp_path):

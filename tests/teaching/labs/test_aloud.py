@@ -1,6 +1,5 @@
 """axe-core finds nothing in the kinds of step that no built-in lab has. `test_geometry.py` checks the others."""
 
-import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, Page, expect
 
@@ -8,8 +7,6 @@ from tests.support.hostile.packs import packed
 from tests.support.machine import Machine
 from tests.support.teaching.labs.custom_lab import CARD, SVG
 from tests.support.web.dashboard.menus import from_menu
-
-pytestmark = pytest.mark.slow
 
 WRITTEN = "---\nkind: write\ntitle: Explain\nask: Why?\nsetup: '> run 1s'\n---\n![A drawing](a.svg)\n"
 

@@ -26,10 +26,8 @@ from tests.support.teaching.labs.pictures import Pictures
 from tests.support.web.dashboard.cluster_picture import CLUSTER_LEVELS, picture_of, problems_of
 from tests.support.web.dashboard.demo import moment_of
 
-pytestmark = pytest.mark.long
-
 SCRIPTS = [path for path in ALL_SCRIPTS if path not in SERVER_SCRIPTS]
-NEEDS_NODE = [pytest.mark.slow, pytest.mark.system]  # to lay out the pictures
+NEEDS_NODE = [pytest.mark.system]  # to lay out the pictures
 CASES = [pytest.param(path, marks=NEEDS_NODE if path.stem == "solution" else []) for path in SCRIPTS]
 RESOURCES = {
     "pod": "pods",
@@ -146,7 +144,7 @@ def assert_graded_alike(desk: words.Desk) -> None:
     assert [row.right for row in told.rows if row.right is not None] == [fact.is_met for fact in desk.at.facts()]
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 @pytest.mark.parametrize("folder", builtin_folders(), ids=lambda folder: folder.name)
 def test_lab_has_a_solution_and_wrong_ways(folder: Path) -> None:
     names = {path.stem for path in folder.glob("*.txt")}

@@ -19,7 +19,7 @@ from tests.support.teaching.labs.solved_lab import write_lab
 from tests.support.teaching.labs.words import PlayedWorld
 from tests.support.traffic import clusters
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def playing(folder):

@@ -19,8 +19,6 @@ from tests.support.teaching.labs.catalog import CATALOGUE
 from tests.support.web.dashboard.hand import client_of, kubectl
 from tests.support.world import World
 
-pytestmark = pytest.mark.long
-
 BLOCK = re.compile(r"^```\w*\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 LINE = re.compile(r"""^kubectl (.*<<'?(\w+)'?\n(?:.*\n)*?\2|.* "\n[^"]*"|.* '\n[^']*'|.*)$""", re.MULTILINE)
 INLINE = re.compile(r"`kubectl ([^`]+)`")

@@ -8,7 +8,7 @@ from core.teaching.topics.topics import LabStep, topics
 from tests.support.teaching.labs.coverage import contains, is_only_read, is_practice, missing_terms
 from tools.docs.concept_steps import concept_steps
 
-pytestmark = pytest.mark.consistency
+pytestmark = pytest.mark.quick
 
 SUBJECTS = [subject for topic in topics() for subject in topic.subjects]
 CLAIMS = {each.name: each for each in SUBJECTS} | {f"row {number}": each for number, each in concept_steps().items()}

@@ -14,7 +14,7 @@ from core.teaching.exercise_format.loading.registry import lab_catalog, lab_name
 from core.teaching.runs.lab_run import LabSession
 from tests.support.teaching.labs.column import column
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture
@@ -23,7 +23,7 @@ def desk(client: Client) -> str:
     return str(client.post("/labs/why-three/").headers["Location"])
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_every_lab_that_ships_is_on_the_shelf(client: Client) -> None:
     page = client.get("/labs/").content.decode()
     assert not lab_catalog().problems

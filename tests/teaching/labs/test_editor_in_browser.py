@@ -9,8 +9,6 @@ from playwright.sync_api import Browser, Page, expect
 from tests.support.machine import Machine
 from tests.support.web.dashboard.panes import expect_panes
 
-pytestmark = pytest.mark.slow
-
 CARD = """\
 title: Editing
 about: Edit YAML.

@@ -75,13 +75,11 @@ def test_admission_policies_do_not_get_the_dialect(text):
         cel.compile(text, [])
 
 
-@pytest.mark.long
 def test_a_long_run_can_be_scanned():
     journal = [{"kind": "request", "code": 200}] * 150_000
     assert outcome("journal.filter(e, e.kind != 'fault' && e.code < 400).size()", {"journal": journal}) == "150000"
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("doubling", [".map(s, s + s)", ".map(s, [s, s])"])
 def test_a_huge_result_is_stopped(doubling):
     assert "budget" in outcome(f"['abcdefgh']{doubling * 45}")

@@ -18,12 +18,9 @@ from core.teaching.exercise_format.loading.registry import builtin_folders
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.exercise_format.steps import KINDS
 from tests.support.machine import ClusterClient, Machine, eventually
-from tests.support.soak import IS_SOAK
 from tests.support.teaching.labs.column import go_on
 from tests.support.web.dashboard.geometry import VIEWPORTS, cut_off_labels, overlapping_panes
 from tests.support.web.dashboard.panes import visible_controls
-
-pytestmark = pytest.mark.slow
 
 LABS = {lab.name: lab for lab in map(read_lab, builtin_folders())}
 MATRICES = ("connections", "permissions")
@@ -48,8 +45,6 @@ def combinations(lab: Lab) -> dict[object, int]:
 
 def chosen_steps() -> dict[str, list[int]]:
     """Map lab names to the indexes of the steps to check. Starting a lab is slow, so prefer labs with many combinations."""
-    if IS_SOAK:
-        return {name: list(range(len(lab.steps))) for name, lab in LABS.items()}
     seen, chosen = set[object](), dict[str, list[int]]()
     for lab in sorted(LABS.values(), key=lambda lab: -len(combinations(lab))):
         if indexes := [index for combination, index in combinations(lab).items() if combination not in seen]:

@@ -12,7 +12,7 @@ from core.teaching.exercise_format.loading.registry import lab_named
 from core.teaching.exercise_format.model.hidden_parts import covered, parts_of
 from core.teaching.runs.lab_run import LabSession
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 BROKEN = "controller-manager"  # by the seed with which a lab begins
 HERE = "/clusters/blind-drill"

@@ -13,7 +13,7 @@ from tests.support.teaching.labs.catalog import CATALOGUE
 from tests.support.teaching.labs.detours import DETOURS, DetourRun
 from tests.support.teaching.labs.virtual_learner import VirtualLearner
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 FOLDERS = sorted(card.parent for card in CATALOGUE.glob("*/lab.yaml") if "\nprepare: true" in f"\n{card.read_text()}")
 

@@ -163,7 +163,7 @@ def test_text_opens_things_and_lets_no_html_in() -> None:
     assert 'data-copy="a &quot;b&quot;"' in shown
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_every_kind_of_step_is_explained() -> None:
     told = (ROOT / "docs/reference/labs.md").read_text().partition("| kind |")[2].partition("\n\n")[0]
     assert set(re.findall(r"^\| `(\w+)`", told, re.MULTILINE)) == KINDS.keys()

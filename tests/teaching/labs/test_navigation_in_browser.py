@@ -21,8 +21,6 @@ from tests.support.teaching.labs.column import go_on
 from tests.support.web.dashboard.geometry import VIEWPORTS, cut_off_labels, overlapping_panes
 from tests.support.web.dashboard.scenes.activities import SMALL_LAPTOP
 
-pytestmark = pytest.mark.slow
-
 LONGEST = 12
 NAVIGATION = (".crumb h1", "#lab-back", ".steps", "#step-number", "#lab-commands-button")
 LOAD_STEP = "() => document.dispatchEvent(new Event('feed:snapshot'))"

@@ -21,7 +21,6 @@ def test_the_edition_of_earlier_runs_has_their_steps_in_order():
     assert {name: [step.id for step in labs[name].steps] for name in INTERNALS} == released
 
 
-@pytest.mark.long
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize("name", GRADES)
 def test_submission_gets_the_same_grade(name):

@@ -14,7 +14,7 @@ from core.terminal.workstation import script_shell
 from tests.support.teaching.labs.script_lines import FAILING, PASSING, demo_text
 from tests.support.teaching.labs.solved_lab import CARD, write_lab
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 STEP = "---\nkind: explain\ntitle: Read\n{}---\nText.\n"
 

@@ -3,14 +3,11 @@
 from pathlib import Path
 from typing import Any
 
-import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.support.builders import make_pod
 from tests.support.machine import Machine
 from tests.support.teaching.labs.small_lessons import task, write_steps
-
-pytestmark = pytest.mark.slow
 
 LAPTOP = {"width": 1366, "height": 650}
 VISITOR = {"User-Agent": "kubectl/v1.34.0", "Impersonate-User": "visitor"}

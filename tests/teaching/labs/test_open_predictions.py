@@ -15,7 +15,7 @@ from tests.support.analysis.why.fix_offers import CLAIM, ignored_volume
 from tests.support.analysis.why.typed_calls import typed
 from tests.support.web.dashboard.recorded_site import in_virtual_time
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def answers_of(world):

@@ -7,7 +7,7 @@ from core.teaching.expressions.compiling import Expression
 from tests.support.linux.kernel.load.shop import fault, shop
 from tests.support.traffic.clusters import view_of
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def test_traffic_has_whole_recent_seconds_of_the_step():

@@ -14,7 +14,7 @@ from core.teaching.exercise_format.steps import Broken
 from core.teaching.parsing.presentation import Presentation
 from tests.support.teaching.labs.minimal_lab import CARD, STEP
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 NEXT = """
 ---

@@ -102,7 +102,6 @@ def test_an_outage_that_begins_within_an_entry_does_not_count_as_two():
     assert ended.includes(FailedCall("default/web", Cause.DNS_TIMEOUT, "api.default"), [3.5, 15, 28])
 
 
-@pytest.mark.long
 @pytest.mark.django_db(transaction=True)
 def test_the_browser_learns_of_an_ended_outage_but_a_drill_and_a_measurement_keep_it() -> None:
     with player_at("apps-network-policies", "dns") as player:
@@ -114,7 +113,6 @@ def test_the_browser_learns_of_an_ended_outage_but_a_drill_and_a_measurement_kee
             assert other.recent_traffic.failed_percent("default/api") == 57
 
 
-@pytest.mark.long
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize(("interval", "delay"), [(0, 0), (10, 37), (10, 49)])
 def test_the_failed_lookup_is_gone_when_the_requests_succeed_again(monkeypatch, interval, delay):

@@ -10,7 +10,7 @@ from core.teaching.scripts.scenario import Exchange
 from tests.support.teaching.labs.detours import commands_by_step
 from tests.support.teaching.labs.small_lessons import played
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 FOLDERS = {lab_name(folder): folder for folder in builtin_folders()}
 SECURITY = "kubectl label namespace default pod-security.kubernetes.io"

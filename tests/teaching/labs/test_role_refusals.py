@@ -17,7 +17,7 @@ from tests.support.teaching.labs.drills.runs import NAME, Learner, broken_cluste
 from tests.support.world import World
 
 __all__ = ["four_tasks"]
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 FAULT = {"verb": "take-over", "target": "scheduler"}
 EXPERIMENT = "title Mine\nat 0s take-over scheduler"

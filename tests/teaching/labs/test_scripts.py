@@ -16,8 +16,6 @@ from core.teaching.parsing.presentation import Presentation
 from tests.support.machine import eventually
 from tests.support.teaching.labs.playing import settle, shown
 
-pytestmark = pytest.mark.long
-
 
 def test_five_ship_in_their_order() -> None:
     assert [script.name for script in demo_scripts()[:5]] == list(ORDER)

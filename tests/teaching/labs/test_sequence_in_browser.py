@@ -14,8 +14,6 @@ from tests.support.teaching.labs.column import go_on
 from tests.support.teaching.labs.small_lessons import task, write_steps
 from tests.support.teaching.labs.ticks import GIVES_UP_AFTER, WAIT_MAX, Tick, TickObserver
 
-pytestmark = pytest.mark.slow
-
 LAPTOP, PHONE = {"width": 1366, "height": 650}, {"width": 390, "height": 844}
 STEPS = 20
 SENTENCE = "This Pod is new."

@@ -19,8 +19,6 @@ from tests.support.teaching.labs.catalog import SERVER_SCRIPTS, TESTED_BY_THE_LA
 from tests.support.teaching.labs.detours import commands_by_step, word_of
 from tests.support.teaching.labs.small_lessons import played
 
-pytestmark = pytest.mark.long
-
 DONE_LATER = {("who-talks-to-etcd", "Who will write the pods?"): "challenge"}
 """A prediction → the later step whose commands or set-up do the same experiment."""
 

@@ -14,7 +14,7 @@ from core.teaching.exercise_format.loading.registry import lab_named, uploads_fo
 from core.teaching.parsing.pictures import BadPicture, Picture
 from tests.support.hostile.packs import SOUND, packed
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 SECRET = "only-in-the-solution"
 ZIP = "/own-labs/pack.zip"

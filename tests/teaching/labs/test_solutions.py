@@ -10,7 +10,7 @@ from core.teaching.authoring.solutions.proofs import prove, read_solution
 from core.teaching.exercise_format.loading.registry import CATALOGUE
 from tests.support.teaching.labs.solved_lab import LESSON, SOLUTION, write_lab
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def problems(folder):

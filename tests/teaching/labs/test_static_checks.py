@@ -28,7 +28,6 @@ def problems_of(folder, fields):
     return [str(problem) for problem in check_lab(folder)[1]]
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("folder", SHIPPED, ids=lambda folder: folder.name)
 def test_a_copy_of_shipped_content_has_no_problems(folder, tmp_path):
     assert [str(each) for each in check_lab(shutil.copytree(folder, tmp_path / folder.name))[1]] == []

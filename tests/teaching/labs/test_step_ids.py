@@ -80,7 +80,6 @@ def test_step_is_named_by_id_or_title(folder, name):
     assert (lab.misconceptions[0].step, lab.steps[2].after) == ("Old question", "Old task")
 
 
-@pytest.mark.long
 @pytest.mark.django_db(transaction=True)
 def test_stored_data_survives_new_titles(folder, client):
     classroom = roster.open_class(lab_named("mine"))

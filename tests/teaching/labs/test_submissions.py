@@ -21,7 +21,7 @@ from tests.support.teaching.labs import words
 from tests.support.teaching.labs.catalog import CATALOGUE
 from tests.support.teaching.labs.submissions import changed
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture(scope="module")

@@ -12,7 +12,7 @@ from core.teaching.exercise_format.loading.registry import CATALOGUE
 from core.terminal.kubectl.cli.invocation import error_text
 from tests.support.teaching.labs import words
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 CODE_BLOCK = re.compile(r"```\n(.*?)\n```", re.DOTALL)
 

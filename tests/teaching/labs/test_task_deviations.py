@@ -11,7 +11,7 @@ from core.teaching.exercise_format.loading.registry import builtin_folders
 from core.teaching.exercise_format.steps import ActStep
 from core.teaching.labs import step_state
 from core.teaching.labs.feedback import without_answers
-from tests.support.soak import IS_SOAK
+from tests.support.soak import sweep
 from tests.support.teaching.labs.detour_feedback import read_detours, report
 from tests.support.teaching.labs.small_lessons import played, shown, task, write_steps
 
@@ -19,7 +19,7 @@ pytestmark = pytest.mark.django_db(transaction=True)
 
 FILES = sorted(Path(__file__).with_name("deviations").glob("*.yaml"))
 DETOURS = [detour for path in FILES for detour in read_detours(path)]
-PLAYED = DETOURS if IS_SOAK else DETOURS[::10]
+PLAYED = sweep(DETOURS, DETOURS[::10])
 
 HAS_DEPLOYMENT = "objects.deployments.size() == 1"
 BARE_POD = {"that": "objects.pods.exists(p, !has(p.metadata.ownerReferences))", "say": "Nothing manages your Pod."}
@@ -63,7 +63,7 @@ def test_an_entry_about_components_costs_no_polling_before_a_fault(tmp_path):
         assert player.session.inputs.is_volatile
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_each_built_in_entry_has_a_detour():
     for folder in builtin_folders():
         for step in (each for each in read_lab(folder).steps if isinstance(each, ActStep)):
@@ -72,7 +72,6 @@ def test_each_built_in_entry_has_a_detour():
             assert untested == [], f"{folder.name}: {step.id}"
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("detour", PLAYED, ids=lambda each: f"{each.lab}: {each.name}")
 def test_a_detour_gets_its_report(detour):
     assert detour.shows in "\n".join(report(detour))

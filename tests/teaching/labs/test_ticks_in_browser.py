@@ -10,8 +10,6 @@ from tests.support.teaching.labs.catalog import CATALOGUE
 from tests.support.teaching.labs.hands import Mouse
 from tests.support.teaching.labs.player import Player
 
-pytestmark = pytest.mark.slow
-
 STEPS = [
     # the lab, the step, what the diagram must show, and what it must no longer show
     ("basics-pods", "run", r"web.*Running", "ContainerCreating|Pending"),

@@ -1,6 +1,5 @@
 """The lab page in a browser: glossary tooltips, and a program that is typed, saved as a draft, run and submitted."""
 
-import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from core.lib.glossary import find_term
@@ -8,8 +7,6 @@ from tests.support.machine import Machine
 from tests.support.teaching.labs.column import go_on
 from tests.support.teaching.labs.worlds.reconcilers import GOOD, POD
 from tests.support.web.dashboard.menus import from_menu
-
-pytestmark = pytest.mark.slow
 
 
 def check_glossary(page: Page) -> None:

@@ -55,7 +55,6 @@ def test_a_timed_out_write_does_not_prove_that_the_quorum_is_back():
     assert goals(desk) == ([True, True], False)
 
 
-@pytest.mark.long
 def test_a_worker_needs_kubeadm_upgrade_node(tmp_path):
     source, folder = CATALOGUE / "admin-cluster-upgrades", tmp_path / "upgrade"
     folder.mkdir()

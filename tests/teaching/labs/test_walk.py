@@ -14,13 +14,11 @@ from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.exercise_format.loading.registry import builtin_folders
 from tests.support.machine import Machine
 from tests.support.scenarios import transcript
-from tests.support.soak import IS_SOAK
+from tests.support.soak import sweep
 from tests.support.teaching.labs.catalog import CATALOGUE
 from tests.support.teaching.labs.hands import Finger, Keys, Mouse
 from tests.support.teaching.labs.player import Player
 from tests.support.web.dashboard.staging import scripts_held
-
-pytestmark = pytest.mark.slow
 
 LABS = builtin_folders()
 WALKED = {
@@ -34,7 +32,7 @@ WALKED = {
 }
 OWN_KUBECTL = {"05-the-gatekeepers"}
 CONTROLS = {"kubectl": "terminal", "$": "terminal", **dict.fromkeys(VERBS, "fault button"), "hand-back": "card"}
-CHOSEN = [folder for folder in LABS if folder.name in WALKED or IS_SOAK]
+CHOSEN = [folder for folder in LABS if folder.name in WALKED]
 
 
 def features(folder: Path) -> set[str]:
@@ -49,13 +47,13 @@ def features(folder: Path) -> set[str]:
     }
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_walked_labs_use_every_feature_of_the_catalogue() -> None:
     assert {each for name in WALKED for each in features(CATALOGUE / name)} == set().union(*map(features, LABS))
     assert set(WALKED.values()) == {Finger, Keys, Mouse}
 
 
-@pytest.mark.parametrize("folder", CHOSEN, ids=lambda folder: folder.name)
+@pytest.mark.parametrize("folder", sweep(LABS, CHOSEN), ids=lambda folder: folder.name)
 def test_lab_is_walked_from_first_to_last_step(empty_machine: Machine, browser: Browser, folder: Path) -> None:
     kind = WALKED.get(folder.name, Mouse)
     empty_machine.delete_clusters()  # those of the earlier labs would slow this one down

@@ -10,7 +10,7 @@ import requests
 
 from tests.support.machine import ROOT, Machine, eventually
 
-pytestmark = [pytest.mark.slow, pytest.mark.system]
+pytestmark = pytest.mark.system
 
 FIRST = (ROOT / "docs" / "first-lab.md").read_text()
 FILES = re.findall(r"`(\S+)`:\n\n```\w+\n(.*?)```", FIRST, re.DOTALL)

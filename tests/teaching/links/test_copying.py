@@ -143,7 +143,6 @@ def assert_same_incidents(original):
     return copy
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("seed", range(20))
 def test_a_link_gives_the_same_incidents_in_a_new_cluster(seed):
     random = Random(seed)
@@ -153,12 +152,10 @@ def test_a_link_gives_the_same_incidents_in_a_new_cluster(seed):
     assert copy.omitted == ["The data of Secrets, which is replaced with placeholders"]
 
 
-@pytest.mark.long
 def test_a_link_repeats_an_experiment_of_chaos_mesh():
     assert_same_incidents(cluster_after(APPLICATION + NETWORK_CHAOS, members=1, workers=1))
 
 
-@pytest.mark.long
 def test_a_link_has_custom_resources_volumes_and_roles():
     copy = assert_same_incidents(cluster_after(STATEFUL, members=1))
     assert "name: sencha" in copy.text
@@ -166,21 +163,18 @@ def test_a_link_has_custom_resources_volumes_and_roles():
     assert copy.omitted == []
 
 
-@pytest.mark.long
 def test_the_example_in_the_manual_opens():
     example = re.search(r"```yaml\n(.*?)```", (ROOT / "docs/reference/links.md").read_text(), re.DOTALL)[1]
     with VirtualCluster.restore(set_up(parse_description(example), START)) as cluster:
         assert "Node worker-1: not responding" in incidents_of(cluster)[0]
 
 
-@pytest.mark.long
 def test_a_link_repeats_the_edits_of_a_node_s_files():
     copy = assert_same_incidents(cluster_after(FILE_EDITS, members=1, workers=1, layout="kubeadm"))
     assert "schedular.conf" in copy.text
     assert copy.omitted == []
 
 
-@pytest.mark.long
 def test_what_a_new_cluster_refuses_is_omitted_and_named():
     script = "> kubectl create namespace shop\n> run 5s\n> kubectl -n shop run root --image=nginx:lates\n> run 40s\n"
     script += "> kubectl label namespace shop pod-security.kubernetes.io/enforce=restricted"
@@ -191,7 +185,6 @@ def test_what_a_new_cluster_refuses_is_omitted_and_named():
     assert set_up(parse_description(copy.text), START)
 
 
-@pytest.mark.long
 def test_a_placeholder_in_a_failing_deployment_starts_no_rollout():
     script = "> kubectl create secret generic db --from-literal=password=hunter-2000\n"
     script += "> kubectl create deployment api --image=nginx:lates -- serve --password=hunter-2000\n> run 40s"
@@ -199,7 +192,6 @@ def test_a_placeholder_in_a_failing_deployment_starts_no_rollout():
     assert "kubectl patch" not in copy.text
 
 
-@pytest.mark.long
 def test_the_dialog_does_not_call_the_failed_requests_of_the_original_new(client):
     script = "> kubectl create deployment web --image=nginx:1.27 --replicas=2\n"
     script += "> kubectl expose deployment web --port=80\n> kubectl annotate service web cluster-viz.dev/users=12\n"
@@ -224,7 +216,6 @@ def paused_world():
     return world
 
 
-@pytest.mark.slow
 def test_the_dialog_shows_the_whole_text_and_its_link_opens(client, settings):
     settings.PLAY_URL = "https://example.edu/play/"
     world = paused_world()
@@ -242,7 +233,6 @@ def test_the_dialog_shows_the_whole_text_and_its_link_opens(client, settings):
     assert client.post("/link/cluster", {"text": text}).url == "/clusters/link/?level=traffic"
 
 
-@pytest.mark.slow
 def test_a_state_that_is_too_large_for_a_link_is_offered_as_a_file(client):
     noise = "".join(sha256(bytes([number % 256, number // 256])).hexdigest() for number in range(1000))
     paused_world().create("configmaps", {"metadata": {"name": "big", "namespace": "default"}, "data": {"a": noise}})
@@ -252,7 +242,6 @@ def test_a_state_that_is_too_large_for_a_link_is_offered_as_a_file(client):
     assert client.post("/link/cluster", {"text": response.context["copy"].text}).url == "/clusters/link/"
 
 
-@pytest.mark.long
 def test_a_cluster_with_too_many_objects_is_refused_with_the_limit(client):
     world = paused_world()
     for number in range(201):

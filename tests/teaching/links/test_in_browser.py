@@ -1,13 +1,10 @@
 """A link that you copy from the menu opens the same failure in another browser profile."""
 
-import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, expect
 
 from tests.support.machine import Machine
 from tests.support.web.dashboard.menus import from_menu
-
-pytestmark = pytest.mark.slow
 
 LAPTOP = {"width": 1366, "height": 650}
 MANIFEST = """\

@@ -46,7 +46,6 @@ def test_the_page_of_a_lab_has_the_link_that_resumes_it(client):
     assert Cluster.objects.count() == 1
 
 
-@pytest.mark.slow
 def test_the_link_to_a_variant_leads_to_the_site_and_opens_that_variant(client, settings):
     settings.PLAY_URL = "https://example.edu/k8s/play/"
     page = open_exercise(client, kind="drill", name=DRILL, seed=8494)
@@ -57,7 +56,6 @@ def test_the_link_to_a_variant_leads_to_the_site_and_opens_that_variant(client, 
     assert sorted(Cluster.objects.values_list("seed", flat=True)) == [7, 8494]
 
 
-@pytest.mark.slow
 def test_the_link_to_a_task_asks_before_it_overwrites_your_files(client, monkeypatch):
     def provide(data):
         monkeypatch.setattr(DrillLab, "files_for_learner", lambda *_: {"/web.yaml": Inode(FILE, data)})
@@ -103,13 +101,11 @@ def test_without_a_server_a_free_cluster_keeps_the_link_that_it_started_from(cli
     assert "Copy a link to this cluster" in client.get("/clusters/elsewhere/").text
 
 
-@pytest.mark.slow
 def test_a_missing_namespace_is_created(client):
     assert client.post("/link/manifests", {"text": POD}).url == "/clusters/link/"
     assert ClusterObject.objects.filter(key__endswith="/pods/shop/tea").exists()
 
 
-@pytest.mark.slow
 def test_a_script_runs_in_a_new_cluster_and_changes_nothing_else(client):
     other = World("link", workers=1).cluster
     before = Cluster.read(other.pk).position
@@ -142,7 +138,7 @@ def test_a_script_runs_in_a_new_cluster_and_changes_nothing_else(client):
         (f"{SMALL}---\napiVersion: v1\nkind: Pod", "line 4: each object needs metadata"),
         (SMALL + "---\n" + POD.replace("tea, namespace: shop", "<b>tea"), "rejected one of the initial objects"),
         *(
-            pytest.param(f"{SMALL}script: '> {line}'", message, marks=pytest.mark.slow, id=line)
+            pytest.param(f"{SMALL}script: '> {line}'", message, id=line)
             for line, message in (
                 ("kill node/worker-9", "cluster.yaml:"),
                 ("run 99999999s", "did not end within 30 minutes"),
@@ -163,7 +159,6 @@ def test_the_form_keeps_a_refused_text_as_text(client):
     assert "view: &lt;/textarea&gt;&lt;b&gt;</textarea>" in response.text
 
 
-@pytest.mark.slow
 def test_a_script_that_computes_too_much_is_stopped(client, monkeypatch):
     monkeypatch.setattr(setup, "WORK_MAX", 100)
     response = client.post("/link/cluster", {"text": f"{SMALL}script: '> run 5s'", "is_form": "yes"})

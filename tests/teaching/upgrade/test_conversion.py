@@ -46,7 +46,6 @@ def with_solution(folder, lines):
     return write_lab(folder, lines, STEP.format(""))
 
 
-@pytest.mark.long
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize(
     ("write", "lines"),
@@ -69,7 +68,6 @@ def test_script_passes_only_after_its_conversion(tmp_path, write, lines):
     assert problems(converted(tmp_path)) == []
 
 
-@pytest.mark.long
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize("lines", ["> ls none", "> echo fine\nwrong", "> echo fine\n! fine"])
 def test_script_that_failed_still_fails_at_its_line(tmp_path, lines):

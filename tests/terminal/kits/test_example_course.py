@@ -10,7 +10,7 @@ from playwright.sync_api import Page, expect
 from tests.support.chromium import chromium
 from tests.support.machine import ROOT, Machine
 
-pytestmark = [pytest.mark.slow, pytest.mark.system]
+pytestmark = pytest.mark.system
 
 KIT = ROOT / "docs/examples/kit"
 EXERCISE = re.compile(r"```sh\n(.*?)\n```(.*?)```text\n(.*?)\n```", re.DOTALL)

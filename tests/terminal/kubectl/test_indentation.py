@@ -10,7 +10,7 @@ import yaml
 from core.terminal.kubectl.manifest.checking import check
 from core.terminal.kubectl.manifest.documents import LineError
 from core.terminal.kubectl.manifest.indentation import TAB, explained
-from tests.support.soak import IS_SOAK
+from tests.support.soak import in_soak
 
 DEPLOYMENT = """\
 apiVersion: apps/v1
@@ -90,9 +90,10 @@ def mistakes(text: str) -> Iterator[tuple[int, int, int]]:
 
 
 @pytest.mark.parametrize("text", MANIFESTS.values(), ids=MANIFESTS)
-def test_following_the_advice_restores_a_shifted_line_or_block(text: str) -> None:
+@pytest.mark.parametrize("sample", [25, in_soak(None, id="all")])
+def test_following_the_advice_restores_a_shifted_line_or_block(text: str, sample: int | None) -> None:
     every, failures = list(mistakes(text)), []
-    for mistake in every if IS_SOAK else Random(76).sample(every, 25):
+    for mistake in Random(76).sample(every, sample or len(every)):
         broken = shifted(text, *mistake)
         for line, message in advice(broken):
             move = MOVE.search(message)

@@ -16,7 +16,7 @@ from tests.support.web.dashboard.demo import working_world
 from tests.support.web.dashboard.hand import client_of
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 WEB = Target.at("deployments.apps/default/web")
 DO = "/clusters/lab/do/deed"

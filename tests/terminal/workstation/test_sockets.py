@@ -44,7 +44,6 @@ async def test_kubectl_edit_opens_a_panel_for_a_client_without_an_editor():
         assert await output(socket, line) == "service/kubernetes edited\n"
 
 
-@pytest.mark.long
 async def test_files_belong_to_one_learner_and_are_deleted_with_them(settings):
     settings.IS_SHARED = True
     people = await sync_to_async(gather)()

@@ -16,7 +16,7 @@ from core.web.common.pages import Pages
 from core.web.common.read_shares import Read, ReadShares
 from tests.support.teaching.classroom.people import gather
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 COST = BURST + 1  # CPU seconds of every request
 READS = ("history.json", "recording.html", "record/", "replay.json", "snapshot.json", "text/", "find", "inspect/etcd/")

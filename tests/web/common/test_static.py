@@ -92,7 +92,6 @@ def test_only_whole_comment_lines_match(source, served):
     assert COMMENT_LINES.sub(lambda found: b"\n" * found[0].count(b"\n"), source) == served
 
 
-@pytest.mark.slow
 @pytest.mark.system
 def test_no_template_literal_contains_what_looks_like_a_comment_line():
     """In a template literal, the marker is a syntax error."""

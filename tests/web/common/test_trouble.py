@@ -12,7 +12,7 @@ from core.models.refusals import FULL, READ_ONLY
 from core.web.common import trouble
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @contextmanager

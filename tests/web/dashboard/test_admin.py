@@ -87,7 +87,7 @@ from core.models import (
     Week,
 )
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 HUGE = 2**62
 HTML = "<script>alert('x')</script>"
@@ -201,7 +201,7 @@ def path(model: type[Model], rest: str = "") -> str:
     return f"/admin/core/{model._meta.model_name}/{rest}"
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_every_model_is_there_but_those_of_private_files_and_votes() -> None:
     ours = {model for model in admin.site._registry if model._meta.app_label == CoreConfig.name}
     assert (

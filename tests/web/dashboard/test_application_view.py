@@ -3,7 +3,6 @@
 import re
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.support.axe import violations
@@ -11,8 +10,6 @@ from tests.support.machine import ClusterClient, Machine, eventually
 from tests.support.teaching.labs.column import go_on
 from tests.support.web.dashboard.geometry import cut_off_labels
 from tests.support.web.dashboard.menus import from_menu
-
-pytestmark = pytest.mark.slow
 
 NEW_VALUE = "<b>bonjour</b>"
 TEMPLATE = """

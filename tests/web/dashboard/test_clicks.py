@@ -14,8 +14,6 @@ from tests.support.volumes import make_claim
 from tests.support.web.dashboard.menus import action, from_menu
 from tests.support.web.dashboard.staging import keep_event_log_open
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture
 def page(open_page: Page) -> Page:

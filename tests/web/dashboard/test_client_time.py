@@ -23,7 +23,7 @@ from core.web.dashboard.inspect.registry import PANELS
 from tests.support.web.dashboard.demo import working_world
 from tests.support.world import START
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 ADDRESS = "deployments.apps/default/web"
 WEB = Target.at(ADDRESS)

@@ -96,7 +96,6 @@ def test_every_concept_has_a_section_of_the_manual_and_known_placeholders():
             assert name in (*CANDIDATES, *REGISTRY, GATEWAYS, HTTP_ROUTES), concept.name
 
 
-@pytest.mark.long
 @on_a_cluster
 @pytest.mark.parametrize("layout", ["managed", "kubeadm"])
 def test_every_place_opens_and_shows_its_concept(layout: str):
@@ -121,7 +120,6 @@ def test_every_place_opens_and_shows_its_concept(layout: str):
     assert not problems, "\n".join(problems)
 
 
-@pytest.mark.long
 @on_a_cluster
 def test_a_concept_comes_before_partial_names_and_after_an_objects_own_name():
     world = working_world(has_users=False)
@@ -140,7 +138,6 @@ def test_a_concept_comes_before_partial_names_and_after_an_objects_own_name():
     assert first_place(moment_of(world), "Raft") == Place("pod/default/raft")
 
 
-@pytest.mark.long
 @on_a_cluster
 def test_a_panel_that_is_closed_or_absent_gives_way_to_the_manual():
     world = working_world(has_users=False)
@@ -160,7 +157,6 @@ def test_a_panel_that_is_closed_or_absent_gives_way_to_the_manual():
     assert first_place(bare, "service controller").url
 
 
-@pytest.mark.long
 @on_a_cluster
 def test_the_text_view_links_to_the_section_and_keeps_its_tables():
     page = get(working_world(has_users=False), "text/?q=seccomp").text

@@ -10,7 +10,7 @@ from tests.support.chromium import chromium
 from tests.support.web.dashboard.demo import working_world
 from tests.support.web.dashboard.recorded_site import IDLE_FEED, Responses, recorded_site, responses_of
 
-pytestmark = [pytest.mark.slow, pytest.mark.system]
+pytestmark = pytest.mark.system
 
 
 @pytest.fixture(scope="module")

@@ -2,13 +2,11 @@
 
 import re
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.axe import violations
 from tests.support.machine import Machine
 
-pytestmark = pytest.mark.slow
 PATIENCE = 60_000  # milliseconds
 
 

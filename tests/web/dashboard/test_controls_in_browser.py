@@ -5,15 +5,12 @@ import subprocess
 import sys
 from urllib.parse import urlsplit
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.axe import violations
 from tests.support.machine import Machine, eventually
 from tests.support.teaching.labs.column import go_on
 from tests.support.web.dashboard.geometry import VIEWPORTS
-
-pytestmark = pytest.mark.slow
 
 FILL_SLOTS = """
 import sys

@@ -13,8 +13,6 @@ from tests.support.machine import Machine
 from tests.support.web.dashboard.menus import choose_level, from_menu
 from tests.support.web.dashboard.recorded_site import web_server
 
-pytestmark = pytest.mark.slow
-
 PAINT = """(canvas) => {
   const context = canvas.getContext('2d');
   context.clearRect = () => {}; // or the next message would erase the square

@@ -8,8 +8,6 @@ from playwright.sync_api import Browser, Locator, Page, expect
 
 from tests.support.machine import Machine, eventually
 
-pytestmark = pytest.mark.slow
-
 
 class Hand:
     """A hand at a page, whose clicks are counted."""

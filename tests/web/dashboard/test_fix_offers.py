@@ -26,7 +26,7 @@ from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.web.dashboard.recorded_site import in_virtual_time
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 SERVICE = "service/default/web"
 CASES = [(ignored_volume, CLAIM), (misspelled_selector, SERVICE), (misspelled_selector, CALL), (blocked_call, CALL)]
 

@@ -7,8 +7,6 @@ from playwright.sync_api import Browser, Page
 
 from tests.support.web.dashboard.geometry import crossed_labels, cut_off_labels, out_of_sight, overlapping_panes
 
-pytestmark = pytest.mark.slow
-
 LONG = "a label that is much too long for the box that it is in"
 NARROW = "width: 80px; white-space: nowrap"
 CARD = '<rect x="10" y="10" width="120" height="30" fill="white" />'

@@ -1,12 +1,9 @@
 """A person who changes the cluster from its page: applies, scales and edits."""
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.machine import Machine
 from tests.support.web.dashboard.menus import from_menu
-
-pytestmark = pytest.mark.slow
 
 WEB = "/apis/apps/v1/namespaces/default/deployments/web"
 MERGE = {"Content-Type": "application/merge-patch+json"}

@@ -5,7 +5,7 @@ from playwright.sync_api import Page, expect
 
 from tests.support.machine import Machine, eventually
 
-pytestmark = [pytest.mark.slow, pytest.mark.system]
+pytestmark = pytest.mark.system
 
 
 def test_one_key_breaks_the_cluster_on_the_first_screen(machine: Machine, page: Page) -> None:

@@ -28,7 +28,7 @@ from tests.support.web.dashboard.recorded_site import in_virtual_time, responses
 from tests.support.web.dashboard.scenes.clusters import deploy
 from tests.support.web.dashboard.sockets import HEADERS, told
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 async def test_a_socket_that_asks_gets_reports_in_its_language():

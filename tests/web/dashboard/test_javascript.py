@@ -19,7 +19,7 @@ FITTING = {
     "ring": "words cover nothing",
 }
 
-pytestmark = [pytest.mark.slow, pytest.mark.system]
+pytestmark = pytest.mark.system
 
 
 def holds(*arguments: str | Path) -> None:

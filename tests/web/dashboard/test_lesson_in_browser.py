@@ -10,8 +10,6 @@ from tests.support.machine import Machine
 from tests.support.teaching.labs.solved_lab import CARD
 from tests.support.web.dashboard.staging import stage
 
-pytestmark = pytest.mark.slow
-
 PATIENCE = 60_000
 OBJECTS = """
 ---

@@ -2,15 +2,12 @@
 
 import re
 
-import pytest
 from playwright.sync_api import Browser, Page, Route, expect
 
 from tests.support.axe import violations
 from tests.support.machine import Machine, eventually
 from tests.support.web.dashboard.geometry import VIEWPORTS, cut_off_labels
 from tests.support.web.dashboard.menus import choose_level
-
-pytestmark = pytest.mark.slow
 
 DRAWN = {
     # level → an element that only this level draws

@@ -8,8 +8,6 @@ from playwright.sync_api import Browser, Page, expect
 from tests.support.machine import Machine, eventually
 from tests.support.web.dashboard.menus import revealed
 
-pytestmark = pytest.mark.slow
-
 BACK_ROW = 0.022  # of a projector's height
 SMALLEST = """() => Math.min(...[...document.querySelectorAll('#picture text, #timeline text')]
   .filter((one) => one.textContent.trim())

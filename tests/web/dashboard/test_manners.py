@@ -12,9 +12,6 @@ from tests.support.web.dashboard.geometry import overlapping_panes
 from tests.support.web.dashboard.menus import from_menu
 from tests.support.web.dashboard.staging import scripts_held, stage, wait_for_the_demos_plot
 
-pytestmark = pytest.mark.slow
-
-
 NAMES = """() => [...document.querySelectorAll('#picture .hit')].map((hit) => {
   const texts = hit.querySelectorAll('text');
   const written = [...texts].map((text) => text.textContent.trim()).filter(Boolean);

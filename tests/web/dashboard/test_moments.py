@@ -14,8 +14,6 @@ from playwright.sync_api import Browser, Page, expect
 
 from tests.support.machine import Machine, eventually
 
-pytestmark = pytest.mark.slow
-
 NAME = "moments"
 
 

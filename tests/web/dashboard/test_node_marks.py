@@ -18,7 +18,7 @@ from tests.support.builders import make_pod
 from tests.support.web.dashboard.demo import moment_of
 from tests.support.web.dashboard.scenes import clusters
 
-pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.system, pytest.mark.django_db(transaction=True)]
 
 
 def shown(world, *, is_secret=False):

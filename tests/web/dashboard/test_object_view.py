@@ -2,15 +2,12 @@
 
 import re
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from core.teaching.exercise_format.loading.registry import lab_named
 from tests.support.axe import violations
 from tests.support.machine import Machine, eventually
 from tests.support.web.dashboard.geometry import VIEWPORTS, cut_off_labels
-
-pytestmark = pytest.mark.slow
 
 LOADED = "performance.getEntriesByType('resource').some((entry) => entry.name.includes('/application/view'))"
 IS_RINGED = """(subject) => {

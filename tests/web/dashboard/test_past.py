@@ -14,7 +14,7 @@ from tests.support.builders import make_pod
 from tests.support.web.dashboard.demo import working_world
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 ACTS = ("kill", "restart", "pause", "resume", "wipe", "partition", "heal", "replicate", "add", "remove", "terminate")
 TARGETS = (

@@ -14,7 +14,7 @@ from tests.support.web.dashboard.recorded_site import responses_of
 from tests.support.web.dashboard.scenes import clusters
 from tests.support.web.dashboard.scenes.sheet import Scene, opened
 
-pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.system, pytest.mark.django_db(transaction=True)]
 
 PART = "node/worker-2"
 NEXT_STEP = """(parts) => {

@@ -2,13 +2,10 @@
 
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import Browser, expect
 
 from tests.support.machine import Machine, eventually
 from tests.support.teaching.labs.presenting import DETOUR, jump, presented, type_line, wait_for_scene
-
-pytestmark = pytest.mark.slow
 
 PATIENCE = 60_000  # milliseconds: the first act waits until three Pods run
 

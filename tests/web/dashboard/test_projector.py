@@ -31,8 +31,6 @@ from tests.support.web.dashboard.demo import working_world
 from tests.support.web.dashboard.geometry import VIEWPORTS, cut_off_labels, overlapping_panes, small_text
 from tests.support.web.dashboard.recorded_site import Feed, Responses, recorded_site, responses_of
 
-pytestmark = pytest.mark.slow
-
 SMALLEST_CAPTION = 0.036  # of the window's height
 TWO_FRAMES = "new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))"
 ATTEMPTS = 10

@@ -45,7 +45,7 @@ from tests.support.web.dashboard import hand
 from tests.support.web.dashboard.recorded_site import in_virtual_time
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 PLANTED = re.compile(rf"planted|PLANTED|{b64encode(b'plante').decode()}")
 UPPER = "tr a-z1 A-Z7"  # no search for the value finds the result

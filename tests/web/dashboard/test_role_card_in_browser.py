@@ -14,7 +14,6 @@ from tests.support.machine import ClusterClient, Machine, eventually
 from tests.support.web.dashboard.menus import from_menu
 from tests.support.web.dashboard.role_card import button_of, center_of, perform, preview_line
 
-pytestmark = pytest.mark.slow
 PODS = "/api/v1/namespaces/default/pods"
 LAPTOP, PHONE = {"width": 1366, "height": 650}, {"width": 390, "height": 760}
 

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 
-import pytest
 from django.template.loader import render_to_string
 from django.utils import translation
 from playwright.sync_api import Browser
@@ -19,8 +18,6 @@ from core.teaching.exercise_format.answer_types import Choice
 from core.teaching.exercise_format.loading.registry import lab_catalog
 from tests.support.machine import ROOT
 from tests.support.web.dashboard.geometry import VIEWPORTS, cut_off_labels
-
-pytestmark = pytest.mark.slow
 
 SMALLEST_TEXT = 0.03  # of the screen's height, as docs/reference/classes.md promises
 MEASURE = """(html) => {

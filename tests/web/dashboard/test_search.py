@@ -14,7 +14,7 @@ from tests.support.linux.kernel.load.shop import fault, shop, tasks_of
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def found(world: World, query: str) -> list[str]:

@@ -8,8 +8,6 @@ from playwright.sync_api import expect
 from core.lib.kube import unreadable
 from core.web.dashboard.feed.placeholders import placeholder
 
-pytestmark = pytest.mark.slow
-
 INTERNAL = "cluster-viz failed with an internal error"
 
 

@@ -17,7 +17,7 @@ from core.lib.kube.errors import ApiError
 from tests.support.web.dashboard.recorder import EVERY, Recorder, UnpolledRecorder
 from tests.support.world import World
 
-pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.system, pytest.mark.django_db(transaction=True)]
 
 JS = Path(__file__).parent / "js"
 GAPS = (0.3, 0.7, 1.3, 2.5, 3.5)  # wall seconds between a new leader and its end

@@ -3,12 +3,9 @@
 import re
 import shutil
 
-import pytest
 from playwright.sync_api import Locator, Page, Route, expect
 
 from tests.support.axe import violations
-
-pytestmark = pytest.mark.slow
 
 PATIENCE = 60_000  # milliseconds
 KEEP_SOCKETS = """() => {

@@ -2,15 +2,12 @@
 
 import re
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from bench.manifests import deployment
 from tests.support.machine import Machine
 from tests.support.web.dashboard.menus import action, from_menu, revealed
 from tests.support.web.dashboard.staging import keep_event_log_open
-
-pytestmark = pytest.mark.slow
 
 
 def test_reset_undoes_a_fault_and_another_ending_stands_beside_the_first(page: Page) -> None:

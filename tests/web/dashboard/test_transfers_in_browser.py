@@ -12,8 +12,6 @@ from playwright.sync_api import expect
 from core.web.dashboard.terminal.browser import FETCH_BYTES
 from tests.support.terminal.kits.course import configmap
 
-pytestmark = pytest.mark.slow
-
 PATIENCE = 60_000  # milliseconds
 RESPONSES = {"/a.yaml": (200, configmap("fetched")), "/moved": (302, ""), "/large": (200, "x" * (FETCH_BYTES + 1))}
 

@@ -21,7 +21,7 @@ from core.web.reports.stored_baseline import StoredBaseline
 from tests.support.lib.language.english import english_in
 from tests.support.web.reports.samples import DETECTION, MANIFEST, PASSWORD, SINGLE, STUCK
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def test_a_replay_has_the_failures_of_its_row_and_no_secret():

@@ -16,7 +16,7 @@ from tests.support.terminal.kubectl.virtual import client_of
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 CRONJOB = "create cronjob a --schedule='* * * * *' --image={} -- true"
 ON_WORKER = """--overrides='{"spec":{"nodeName":"worker-2"}}'"""

@@ -12,7 +12,7 @@ from tests.support.analysis.incidents.corrections import agreed_proposal, apply,
 from tests.support.analysis.incidents.manifests import claim, client, manifest, service, workload
 from tests.support.traffic.clusters import view_of
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 NONE = ""
 WEB, REDIS = (workload(), service()), "image: 'redis:7'"

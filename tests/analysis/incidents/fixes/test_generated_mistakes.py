@@ -12,7 +12,7 @@ from tests.support.analysis.incidents.mistakes import application, faulty_object
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 MISTAKES = 12
 

@@ -11,7 +11,7 @@ from tests.support.machine import ROOT
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 EXTRAS = "env: [{name: COLOR, value: blue}], resources: {limits: {memory: 200Mi}}"
 TERM = "{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: db}}}"

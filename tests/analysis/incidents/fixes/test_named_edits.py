@@ -13,7 +13,7 @@ from tests.support.analysis.why.typed_calls import typed
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 MOUNT = "volumeMounts: [{name: data, mountPath: /data}]"
 CLAIMED = "volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]"

@@ -33,7 +33,7 @@ from tests.support.simulator.engine.faults import fault
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 UNKNOWN, CHANGED = "do not show why", "has changed since the call"
 FUNCTIONS = """
 k() { kubectl "$@"; }

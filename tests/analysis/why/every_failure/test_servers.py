@@ -569,7 +569,6 @@ def test_no_server_makes_an_error_without_a_cause():
     assert not " ".join(place for file in files for place in _errors_without_cause(file))
 
 
-@pytest.mark.long
 @pytest.mark.django_db
 def test_an_error_that_a_script_writes_names_that_script():
     world = started(app(script("web", "while true; do printf 'HTTP/1.1 503 No\\r\\n\\r\\n' | nc -l -p 80; done")))
@@ -578,7 +577,6 @@ def test_an_error_that_a_script_writes_names_that_script():
     assert "Container web runs “sh -c 'while true; do printf" in text
 
 
-@pytest.mark.long
 @pytest.mark.django_db
 @pytest.mark.parametrize("name", CASES)
 def test_a_failure_is_explained_by_its_reason(name):

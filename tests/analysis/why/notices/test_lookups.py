@@ -24,7 +24,7 @@ from tests.support.analysis.why.notices import noticed
 from tests.support.analysis.why.quotations import is_quoted
 from tests.support.traffic.clusters import view_of
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 HOST = {"host": "shop.example"}
 APP = "k create sa app; " + deployment("app", "acme/operator:1", {"serviceAccountName": "app"})

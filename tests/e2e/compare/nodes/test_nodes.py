@@ -21,7 +21,6 @@ def outcomes_of(area):
     return recordings.read(area), simulate(AREAS[area])
 
 
-@pytest.mark.long
 @pytest.mark.django_db
 @pytest.mark.parametrize(("area", "name"), [(area, name) for area, cases in AREAS.items() for name in cases])
 def test_a_case_has_the_outcome_of_a_real_node(area, name):
@@ -30,7 +29,6 @@ def test_a_case_has_the_outcome_of_a_real_node(area, name):
     assert compare(real[name], simulated[name]).lines == []
 
 
-@pytest.mark.long
 @pytest.mark.django_db
 @pytest.mark.parametrize("name", timings.DISRUPTIONS)
 def test_a_disruption_lasts_as_long_as_on_a_real_cluster(name):
@@ -70,7 +68,7 @@ def test_the_order_of_lines_counts(prefix):
     assert compare(f"{prefix}A\n{prefix}B\n", f"{prefix}B\n{prefix}A\n").lines
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_the_manual_explains_each_known_difference():
     manual = (ROOT / "docs/internals/comparisons.md").read_text()
     assert [topic for topic in known() if f"| {topic} |" not in manual] == []

@@ -14,8 +14,6 @@ from core.models import ApiToken, Cluster
 from tests.support.kubernetes.apiserver.objects import pod
 from tests.support.kubernetes.apiserver.users import ALICE
 
-pytestmark = pytest.mark.long
-
 ASKED = Attributes("list", resource="pods", namespace="default")
 
 

@@ -310,7 +310,6 @@ def test_timestamps_in_templates_and_text_are_left_alone():
     assert [field.path for field in found] == ["metadata.creationTimestamp"]
 
 
-@pytest.mark.long
 @pytest.mark.django_db(transaction=True)
 def test_an_open_watch_follows_the_offset(threads):
     api = Api(running_pod(), MONTH, threads)

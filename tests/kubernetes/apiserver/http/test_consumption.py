@@ -12,8 +12,6 @@ from tests.support.kubernetes.apiserver.http.fixtures import WALL
 from tests.support.kubernetes.kubelet.pods import make_pod, sh
 from tests.support.world import World
 
-pytestmark = pytest.mark.long
-
 METRICS = "/apis/metrics.k8s.io/v1beta1"
 PODS = f"{METRICS}/namespaces/default/pods"
 

@@ -8,8 +8,6 @@ from core.kubernetes.apiserver.server import ApiServer
 from core.lib.kube.resources import SERVED
 from tests.support.kubernetes.apiserver.http.client import Client
 
-pytestmark = pytest.mark.long
-
 PROTOBUF = "application/com.github.proto-openapi.spec.v2@v1.0+protobuf"
 AGGREGATED = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"
 
@@ -64,7 +62,7 @@ def test_aggregated_discovery_has_an_etag(api: Client, path: str) -> None:
     assert (again.code, again.body) == (304, b"")
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_aggregated_discovery_lists_every_resource(api: Client) -> None:
     found = set()
     for path in ("/api", "/apis"):

@@ -18,8 +18,6 @@ from core.lib.kube.resources import TABLE, Resource
 from tests.support.kubernetes.apiserver.http.client import Client
 from tests.support.work import costing_less_than
 
-pytestmark = pytest.mark.long
-
 SEEDS = int(os.environ.get("FUZZ_SEEDS", "3"))
 DEPTH_MAX = 7
 

@@ -76,21 +76,18 @@ def test_booleans_are_as_the_real_server_reads_them(text: str, value: bool) -> N
     assert options(f"watch={text}".encode()) == {"watch": value}
 
 
-@pytest.mark.long
 @given(st.binary(max_size=200).map(lambda raw: bytes(byte for byte in raw if byte < 128)))
 def test_any_query_is_options_or_a_400(query: bytes) -> None:
     with suppress(BadRequest):
         options(query)
 
 
-@pytest.mark.long
 @given(st.text(max_size=100))
 def test_any_accept_header_is_a_form_or_a_406(accept: str) -> None:
     with suppress(NotAcceptable):
         negotiate(accept)
 
 
-@pytest.mark.long
 @given(st.binary(max_size=300))
 def test_any_protobuf_is_an_object_or_a_400(body: bytes) -> None:
     for start in (b"", MAGIC, MAGIC + b"\x0a\x09\x0a\x02v1\x12\x03Pod\x12"):
@@ -98,7 +95,6 @@ def test_any_protobuf_is_an_object_or_a_400(body: bytes) -> None:
             assert decode(start + body)["kind"]
 
 
-@pytest.mark.long
 @given(
     st.sampled_from(["GET", "POST", "PUT", "PATCH", "DELETE", "HEAD", "TRACE"]),
     st.binary(max_size=80),

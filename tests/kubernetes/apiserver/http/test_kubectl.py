@@ -15,7 +15,7 @@ import requests
 from tests.support.machine import ROOT, eventually
 from tests.support.ports import free_port
 
-pytestmark = [pytest.mark.slow, pytest.mark.system]
+pytestmark = pytest.mark.system
 
 POD = """\
 apiVersion: v1

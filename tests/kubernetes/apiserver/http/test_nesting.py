@@ -7,8 +7,6 @@ import pytest
 from core.lib.kube.nesting import DEPTH_MAX
 from tests.support.kubernetes.apiserver.http.client import Client
 
-pytestmark = pytest.mark.long
-
 MAPS = "/api/v1/namespaces/default/configmaps"
 REVISIONS = "/apis/apps/v1/namespaces/default/controllerrevisions"
 LEVELS = (DEPTH_MAX + 1, 130, 254, 500, 512, 900, 1023, 1024, 1025, 9_999, 10_001)

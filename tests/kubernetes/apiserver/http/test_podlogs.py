@@ -15,8 +15,6 @@ from tests.support.kubernetes.apiserver.http.client import Client
 from tests.support.kubernetes.apiserver.http.fixtures import WALL
 from tests.support.world import World
 
-pytestmark = pytest.mark.long
-
 LOG = "/api/v1/namespaces/default/pods/{}/log"
 
 

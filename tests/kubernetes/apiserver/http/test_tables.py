@@ -242,7 +242,7 @@ def test_columns_are_the_real_ones(resource: str) -> None:
     assert " ".join(shown) == RECORDED[resource]
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_tables_are_of_resources_there_are() -> None:
     assert set(TABLES) <= set(REGISTRY)
 

@@ -9,8 +9,6 @@ from core.kubernetes.apiserver.http.application import KubernetesApplication
 from core.models.refusals import FULL, READ_ONLY
 from tests.support.kubernetes.apiserver.http.client import Client
 
-pytestmark = pytest.mark.long
-
 MAPS = "/api/v1/namespaces/default/configmaps"
 FULL_NOW = "PRAGMA max_page_count = 1"  # as few as there are
 

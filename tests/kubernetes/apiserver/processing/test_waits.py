@@ -13,7 +13,7 @@ from core.simulator.faults import act
 from tests.support.kubernetes.apiserver.objects import config_map
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 PATIENCE = 0.6  # wall seconds: three tries
 FAILED_CREATE = ("POST", "configmaps", "", "", "resource", False, 500)

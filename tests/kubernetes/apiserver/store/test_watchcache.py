@@ -13,7 +13,7 @@ from tests.support.world import World
 
 MEGABYTE = 1_000_000
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def config_map(name):

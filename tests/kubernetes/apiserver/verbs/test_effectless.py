@@ -65,14 +65,14 @@ def unread(definition: str, path: tuple[str, ...], covered: set[tuple[str, ...]]
             yield from unread(target, below, covered)
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 @pytest.mark.parametrize("resource", SPECS)
 def test_every_field_of_a_spec_is_read_or_said_to_be_silent(resource: str) -> None:
     covered = {("metadata",), ("status",), *(row.path for row in rows_of(resource))}
     assert list(unread(definition_name(REGISTRY[resource]), (), covered)) == []
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_every_stable_kind_of_the_schema_is_served_or_listed_as_missing() -> None:
     stable = {
         (group, version, kind)
@@ -83,7 +83,7 @@ def test_every_stable_kind_of_the_schema_is_served_or_listed_as_missing() -> Non
     assert stable - served - {("", "v1", "APIGroup")} == {(row.group, row.version, row.kind) for row in MISSING}
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 @pytest.mark.parametrize(
     "row", [row for row in TABLE if row.path and row.path[0] == "spec"], ids=lambda row: shown(row.path)
 )

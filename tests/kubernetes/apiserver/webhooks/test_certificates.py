@@ -116,7 +116,6 @@ def test_a_self_signed_rsa_certificate_can_be_its_own_bundle():
     assert trust_error(encoded(pem), pem, HOST, 0) == ""
 
 
-@pytest.mark.long
 def test_the_example_in_the_manual_denies_a_labeled_config_map():
     world = World(members=1, workers=1)
     section = (ROOT / "docs" / "reference/admission.md").read_text().partition("## Admission webhooks")[2]

@@ -7,7 +7,7 @@ from core.lib.kube.objects import is_deleting, owner_reference
 from tests.support.kubernetes.controllers.batch.cronjobs import cron_job
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 CRONS, JOBS = "cronjobs.batch", "jobs.batch"
 

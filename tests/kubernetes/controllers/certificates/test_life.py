@@ -14,7 +14,7 @@ from core.lib.kube.requests import ADMIN, AUTHENTICATED, User, node_user
 from tests.support.kubernetes.controllers.certificates.requests import pem, request
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 RESOURCE = "certificatesigningrequests.certificates.k8s.io"
 ALICE = User("alice", (AUTHENTICATED,))
 

@@ -5,7 +5,7 @@ import pytest
 from core.lib.kube.errors import Conflict, TooManyRequests
 from tests.support.kubernetes.controllers.stage import LABELS, deployment, pod
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 BUDGETS = "poddisruptionbudgets.policy"
 

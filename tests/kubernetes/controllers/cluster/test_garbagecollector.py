@@ -5,7 +5,7 @@ import pytest
 from core.lib.kube.objects import controller_of, is_deleting
 from tests.support.kubernetes.controllers.stage import deployment, pod
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 DEPLOYMENTS, SETS = "deployments.apps", "replicasets.apps"
 

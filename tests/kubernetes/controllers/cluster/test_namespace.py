@@ -8,7 +8,7 @@ from core.lib.kube.errors import NotFound
 from tests.support.kubernetes.controllers.stage import deployment, pod, service
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def make_namespace(stage, name="room"):

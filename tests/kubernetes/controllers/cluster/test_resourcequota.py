@@ -6,7 +6,7 @@ from core.lib.kube.errors import ApiError
 from core.lib.kube.events import COMBINED
 from tests.support.kubernetes.controllers.stage import pod, replica_set
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def make_quota(stage, **hard):

@@ -7,7 +7,7 @@ from core.kubernetes.controllers.network.endpointslice import RESOURCE, plan_sli
 from core.lib.kube.objects import clone, controller_of, labels_of
 from tests.support.kubernetes.controllers.stage import LABELS, deployment, pod, service
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def slices(stage, name="web"):

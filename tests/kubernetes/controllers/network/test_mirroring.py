@@ -8,7 +8,7 @@ from core.lib.kube.errors import NotFound
 from core.lib.kube.wellknown import MANAGED_BY
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def service(**spec):

@@ -8,7 +8,7 @@ from tests.support.builders import make_pod
 from tests.support.volumes import ATTACHMENTS, CLAIMS, attachments, make_claim
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def using(name="web", node="", claim="data"):

@@ -6,7 +6,7 @@ from core.lib.kube.errors import Forbidden
 from core.lib.kube.objects import annotations_of
 from tests.support.volumes import CLAIMS, CLASSES, VOLUMES, make_claim, make_class, make_volume, phase
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def claimed(stage, **more):

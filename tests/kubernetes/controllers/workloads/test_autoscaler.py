@@ -6,7 +6,7 @@ from core.lib.kube.objects import condition
 from tests.support.kubernetes.controllers.workloads.autoscalers import HPAS, MODEST, make_deployment, make_hpa, use
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture

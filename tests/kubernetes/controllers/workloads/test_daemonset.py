@@ -7,7 +7,7 @@ from tests.support.kubernetes.controllers.stage import template
 from tests.support.kubernetes.controllers.workloads.builders import daemon_set
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 SETS = "daemonsets.apps"
 

@@ -9,7 +9,7 @@ from core.lib.kube.objects import annotations_of, labels_of
 from core.lib.kube.requests import PatchType
 from tests.support.kubernetes.controllers.stage import deployment, template
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 DEPLOYMENTS, SETS = "deployments.apps", "replicasets.apps"
 

@@ -5,7 +5,7 @@ import pytest
 from core.lib.kube.objects import controller_of
 from tests.support.kubernetes.controllers.stage import LABELS, pod, replica_set, template
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 SETS = "replicasets.apps"
 

@@ -8,8 +8,6 @@ from core.lib.apimachinery.patches import apply_patch, merge
 from core.lib.kube.requests import PatchType
 from core.lib.kube.resources import REGISTRY
 
-pytestmark = pytest.mark.long
-
 PODS = REGISTRY["pods"]
 
 

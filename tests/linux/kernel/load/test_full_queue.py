@@ -10,7 +10,7 @@ from tests.support.terminal.kubectl.virtual import run_kubectl
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @played_once

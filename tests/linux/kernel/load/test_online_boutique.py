@@ -6,7 +6,7 @@ from core.kubernetes.runtime import images
 from tests.support.linux.kernel.load.shop import failing, totals
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 REPOSITORY = "gcr.io/google-samples/microservices-demo"
 BACKENDS = ("AD", "CART", "CHECKOUT", "CURRENCY", "EMAIL", "PAYMENT", "PRODUCT_CATALOG", "RECOMMENDATION", "SHIPPING")

@@ -9,7 +9,7 @@ from tests.support.linux.kernel.interruptions import exported, forked, killed
 from tests.support.linux.kernel.load.shop import change, failing, fault, scale, set_env, shop, tasks_of, totals
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 INGRESSES = "ingresses.networking.k8s.io"
 
 

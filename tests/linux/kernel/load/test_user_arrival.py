@@ -6,7 +6,7 @@ from core.lib.kube.users import USERS
 from tests.support.linux.kernel.load.shop import totals
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def web(ready_after):

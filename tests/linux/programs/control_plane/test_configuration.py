@@ -40,7 +40,7 @@ def test_a_repeated_list_flag_adds_up_and_any_other_flag_keeps_its_last_value():
     assert parse("kube-apiserver", words.split()) == expected
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_the_flags_can_name_every_controller_and_admission_plugin_of_the_simulator():
     assert {loop for _, loop in CONTROLLERS.values() if loop} | {"leader-election"} == {
         loop.name for loop in REGISTRY.values()

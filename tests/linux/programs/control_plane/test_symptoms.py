@@ -103,7 +103,6 @@ def test_an_expired_certificate_stops_a_component_only_when_it_reconnects():
     assert phase_of_new_pod("third") == "Running"
 
 
-@pytest.mark.long
 @pytest.mark.django_db(transaction=True)
 def test_a_server_with_a_real_kubectl_shows_the_error_of_the_connection(settings):
     world = etcd_world(1)

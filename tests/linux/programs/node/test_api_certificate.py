@@ -1,12 +1,9 @@
 """The CA that Pods get also verifies the API server at the address of its node."""
 
-import pytest
-
 from tests.support.linux.programs.node.shell import on_node, on_workstation
 from tests.support.world import World
 
 
-@pytest.mark.long
 def test_curl_verifies_the_api_server_with_a_ca_that_went_through_a_terminal(db):
     world = World(members=1, workers=1, layout="kubeadm")
     authority = on_workstation(world, r"kubectl get cm kube-root-ca.crt -o 'jsonpath={.data.ca\.crt}'")[0]

@@ -1,7 +1,5 @@
 """A node shows what its kubelet, its runtime and kube-proxy keep there."""
 
-import pytest
-
 from tests.support.kubernetes.kubelet.pods import make_pod
 from tests.support.linux.programs.node.shell import on_node
 from tests.support.world import World
@@ -19,7 +17,6 @@ EXPECTED = {
 }
 
 
-@pytest.mark.long
 def test_a_node_has_the_files_and_ports_that_tutorials_look_at(db):
     world = World(members=1, workers=1, layout="kubeadm")
     world.create("secrets", {"metadata": {"namespace": "default", "name": "a"}, "stringData": {"word": "sesame"}})

@@ -10,7 +10,7 @@ import pytest
 
 from tests.support.linux.kernel.node import Node
 from tests.support.linux.programs.shell.real import real, simulated
-from tests.support.soak import cases
+from tests.support.soak import in_soak
 
 HARMFUL = (
     r"(?<![\w.])/\w",  # an absolute path
@@ -175,8 +175,9 @@ class Author:
 
 
 @pytest.mark.system
-def test_random_scripts_behave_as_with_dash():
-    for seed in cases(30, 3000):
+@pytest.mark.parametrize("count", [30, in_soak(3000)])
+def test_random_scripts_behave_as_with_dash(count):
+    for seed in range(count):
         check_harmless(script := Author(seed).script())
         ours, theirs = simulated("dash", script), real("dash", script)
         assert (ours.out, ours.status) == (theirs.out, theirs.status), script
@@ -217,8 +218,9 @@ PIECES = [
 
 
 @pytest.mark.parametrize(("image", "shell"), [("busybox", "sh"), ("debian", "sh"), ("debian", "bash")])
-def test_random_text_never_causes_an_internal_error(image, shell):
+@pytest.mark.parametrize("count", [400, in_soak(30_000)])
+def test_random_text_never_causes_an_internal_error(image, shell, count):
     draw, box = random.Random(7), Node().idle(image)  # this kernel raises an internal error
-    for _ in cases(400, 30_000):
+    for _ in range(count):
         text = "".join(draw.choices(PIECES, k=draw.randrange(1, 12)))
         assert box.exec(shell, "-c", text).status is not None, text

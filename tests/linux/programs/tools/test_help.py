@@ -9,7 +9,7 @@ from core.linux.programs.registry import PROGRAMS
 from tests.support.linux.programs.tools.container import BUSYBOX, GNU, container
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 @pytest.mark.parametrize("image", [BUSYBOX, GNU])
 def test_every_program_with_a_page_prints_it(image):
     box, wrong = container(image), {}

@@ -44,7 +44,6 @@ def test_a_policy_decides_about_connections_over_https(guarded, api):
     assert api.request("GET", f"{PODS}/web/proxy/index.html", headers={"impersonate-user": "ada"}).code == 403
 
 
-@pytest.mark.long
 def test_a_policy_decides_about_connections_from_the_dashboard(guarded):
     with learner_at(guarded) as shell:
         assert shell.run("kubectl exec box -- echo ran") == ("ran\n", 0)

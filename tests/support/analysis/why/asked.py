@@ -6,7 +6,6 @@ from core.analysis.why.chains import ask
 from core.lib.language import speaking
 from core.linux.network.topology import Walk
 from tests.support.lib.language.english import is_english
-from tests.support.translations import required_translations
 
 
 def told(chain: Chain | None) -> str:
@@ -29,7 +28,7 @@ def assert_is_the_same_in_german(chain: Chain, german: Chain | None) -> None:
         *(f"{one.text} {one.evidence.what}" for one in german.clauses),
         *(step.sentence for step in german.next),
     ]
-    assert required_translations(filter(is_english, texts)) == []
+    assert list(filter(is_english, texts)) == []
 
 
 def asked(moment: ClusterView, address: str, walk: Walk | None = None) -> tuple[str, str]:

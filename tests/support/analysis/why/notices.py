@@ -5,7 +5,6 @@ from core.analysis.why.notices.model import Notice
 from core.analysis.why.notices.table import notices_of
 from core.lib.language import speaking
 from tests.support.lib.language.english import is_english
-from tests.support.translations import required_translations
 
 
 def text_of(notice: Notice) -> str:
@@ -18,5 +17,5 @@ def noticed(view: ClusterView, subject: str | None = None) -> list[str]:
     """Return the text of each notice, and check that it is translated."""
     with speaking("de"):
         german = [text_of(each) for each in notices_of(view, subject)]
-    assert required_translations(filter(is_english, german)) == []
+    assert list(filter(is_english, german)) == []
     return [text_of(each) for each in notices_of(view, subject)]

@@ -3,8 +3,6 @@
 import re
 from html.parser import HTMLParser
 
-from tests.support.translations import required_translations
-
 WORDS = (
     ""
     "the|is|are|of|and|it|its|to|not|no|for|with|from|by|has|have|that|this|what|who|why|when|which|nothing|nobody|none|"
@@ -52,8 +50,8 @@ def texts_of(html: str) -> list[str]:
 
 
 def english_in(html: str) -> list[str]:
-    """What of a page is English, if this run requires translations, or has a place that nobody filled."""
+    """What of a page is English, or has a place that nobody filled."""
     assert '<html lang="en"' not in html
     texts = texts_of(html)
-    english = required_translations(filter(is_english, texts))
+    english = list(filter(is_english, texts))
     return [text for text in texts if text in english or re.search(r"\{\w+\}|%\(\w+\)s", text)]

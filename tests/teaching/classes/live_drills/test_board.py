@@ -12,7 +12,7 @@ from core.teaching.drills.steps import Repair
 from tests.support.teaching.classroom.live import OUTAGE, LiveRoom
 from tests.support.teaching.classroom.live_clusters import LiveClusters
 
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.long]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 ANNOTATE = "annotate service router --overwrite cluster-viz.dev/users"
 RATE = 30  # requests a second in OUTAGE

@@ -25,7 +25,7 @@ from core.web.common.errors import BadRequest
 from tests.support.lib.chaos_mesh.objects import delay
 from tests.support.teaching.classroom.live_challenge import CHALLENGE, HTMX, ChallengeRoom
 
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.long]
+pytestmark = pytest.mark.django_db(transaction=True)
 State = LiveDrill.State
 
 

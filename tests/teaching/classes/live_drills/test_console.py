@@ -58,7 +58,6 @@ def test_one_form_on_teach_leads_to_the_live_console_also_if_it_is_sent_twice():
     assert live.course.acts == 1
 
 
-@pytest.mark.long
 def test_the_list_has_the_outages_first_and_only_drills_that_the_instructor_can_run():
     owner, other = login("owner"), login("other")
     assert upload(owner, uploaded_drill()).status_code == 302
@@ -75,7 +74,6 @@ def test_the_list_has_the_outages_first_and_only_drills_that_the_instructor_can_
     assert other.post(NEW, FORM | {"exercise": "own-drill"}).status_code == 400
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(
     "fields",
     [{"exercise": "why-three"}, {"exercise": ""}, {"team_size": "5"}, {"team_size": ""}, {"course": "NONE2"}],
@@ -86,7 +84,6 @@ def test_a_bad_form_creates_nothing(fields):
     assert not Course.objects.exists()
 
 
-@pytest.mark.long
 def test_a_class_takes_one_live_drill_at_a_time_and_only_from_its_instructors():
     room = LiveRoom(is_started=False)
     form = FORM | {"course": room.course.code, "team_size": "3"}
@@ -100,7 +97,6 @@ def test_a_class_takes_one_live_drill_at_a_time_and_only_from_its_instructors():
     assert LiveDrill.objects.get().team_size == 3
 
 
-@pytest.mark.long
 def test_the_form_offers_the_team_size_that_keeps_the_teams_of_the_class():
     room = LiveRoom(is_started=False)
     LiveDrill.objects.update(state=LiveDrill.State.FINISHED, team_size=4)
@@ -111,7 +107,6 @@ def test_the_form_offers_the_team_size_that_keeps_the_teams_of_the_class():
     assert "<option selected>3<" in login("outsider").get(address).text
 
 
-@pytest.mark.long
 def test_a_deleted_upload_does_not_affect_a_prepared_live_drill(wall_clock, settings):
     assert upload(login("owner"), uploaded_drill()).status_code == 302
     room = LiveRoom("own-drill", students=1, is_started=False)
@@ -140,7 +135,6 @@ def test_the_console_warns_if_the_exercise_is_graded_work(graded):
     assert "also graded work in this class: Homework 3." in console(room)
 
 
-@pytest.mark.long
 def test_one_action_starts_the_same_variant_for_everybody_and_the_console_leads_to_the_finish():
     room = LiveRoom(is_started=False)
     assert not Cluster.objects.exists()
@@ -153,7 +147,6 @@ def test_one_action_starts_the_same_variant_for_everybody_and_the_console_leads_
     assert "New live drill" in page
 
 
-@pytest.mark.long
 def test_an_action_from_a_stale_page_changes_nothing_and_is_not_logged():
     room = LiveRoom(students=1)
     do(room, "pause", seen=0)
@@ -176,7 +169,6 @@ def test_a_refresh_reloads_the_page_only_when_its_controls_change():
     assert room.teacher.get(address, headers=HTMX)["HX-Refresh"]
 
 
-@pytest.mark.long
 def test_a_row_shows_a_passed_check_while_requests_fail():
     room = LiveRoom(students=1)
     clusters = LiveClusters(room)
@@ -191,7 +183,6 @@ def test_a_row_shows_a_passed_check_while_requests_fail():
     assert "Check passed" in rows
 
 
-@pytest.mark.long
 def test_a_row_shows_who_is_stuck_and_an_assistant_gets_no_controls_or_secrets():
     room = LiveRoom(students=1)
     clusters = LiveClusters(room)

@@ -36,7 +36,7 @@ from tests.support.teaching.classroom.live_debrief import debriefing
 
 __all__ = ["debriefing"]
 
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.long]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def opened_debriefs():

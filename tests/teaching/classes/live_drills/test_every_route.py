@@ -16,7 +16,7 @@ from tests.support.web.dashboard.routes.policies import HTTP_ROUTES, POLICIES
 
 __all__ = ["shared"]
 
-pytestmark = [pytest.mark.django_db, pytest.mark.long, pytest.mark.timeout(300)]
+pytestmark = [pytest.mark.django_db, pytest.mark.timeout(300)]
 
 OF_CLUSTER = [route for route in HTTP_ROUTES if route.pattern.converters.keys() & set(CLUSTERS)]
 WITH_CODE = [route for route in HTTP_ROUTES if "code" in route.pattern.converters]

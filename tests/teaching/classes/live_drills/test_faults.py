@@ -20,7 +20,7 @@ from tests.support.teaching.classroom.live import LiveRoom
 from tests.support.teaching.classroom.live_clusters import LiveClusters
 from tests.support.teaching.classroom.live_set_ups import set_ups  # noqa: F401
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 KILL, PARTITION = "kill node/worker-3", "partition node/worker-3"
 DELAY, LOAD = "delay service/router", "load service/router 1500"

@@ -22,7 +22,7 @@ from core.web.common.errors import BadRequest
 from tests.support.teaching.classroom.live import OUTAGE, LiveRoom
 from tests.support.teaching.classroom.live_set_ups import set_ups  # noqa: F401
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("wall_clock")]
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("wall_clock")]
 
 
 class Killed(BaseException):

@@ -35,7 +35,6 @@ def test_before_the_start_it_shows_the_code_and_the_sizes_of_the_teams():
     assert TITLE not in html
 
 
-@pytest.mark.long
 def test_the_board_shows_the_teams_and_reveals_no_solution():
     room = LiveRoom(students=3, team_size=2)
     clusters = LiveClusters(room)
@@ -81,14 +80,12 @@ def test_the_board_shows_the_teams_and_reveals_no_solution():
     assert "Paused" in projected(room)
 
 
-@pytest.mark.long
 def test_a_drill_without_users_has_no_row_for_doing_nothing():
     text = text_of(projected(LiveRoom("service-unreachable", students=1)))
     assert "Checks Now Team 1 Students 1 0 Working" in text
     assert "Doing nothing" not in text
 
 
-@pytest.mark.long
 def test_the_series_continue_while_no_page_is_open():
     room = LiveRoom(students=1)
     clusters = LiveClusters(room)

@@ -43,7 +43,7 @@ from tests.support.terminal.workstation.sockets import connected, output
 
 __all__ = ["shared"]
 
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.long]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 CONFIGMAPS = "/api/v1/namespaces/default/configmaps"
 

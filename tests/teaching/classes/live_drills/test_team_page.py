@@ -14,7 +14,7 @@ from tests.support.teaching.classroom.staff import shared
 
 __all__ = ["shared"]
 
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("shared"), pytest.mark.long]
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("shared")]
 
 HTMX = {"HX-Request": "true"}
 NOT_FOR_TEAMS = (

@@ -31,7 +31,6 @@ def test_a_student_can_move_only_to_a_team_with_a_free_place():
     assert numbers_in(room) == [2, 1, 3]
 
 
-@pytest.mark.long
 def test_after_the_start_only_an_instructor_or_a_latecomer_changes_the_teams():
     room = LiveRoom(students=4, team_size=1, is_started=False)
     move(room, 2, 1)

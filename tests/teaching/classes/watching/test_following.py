@@ -298,7 +298,6 @@ def test_the_room_gets_no_logs_while_a_pod_uses_a_secret(work):
     assert "in any form" not in work.room()
 
 
-@pytest.mark.long
 def test_a_volunteer_debugs_a_live_drill_without_showing_a_teammate(redis):
     room = LiveRoom()
     volunteer, cluster = room.enrollment(1), room.cluster(1)
@@ -316,7 +315,6 @@ def test_a_volunteer_debugs_a_live_drill_without_showing_a_teammate(redis):
     assert "kubectl get ingress" not in room.teacher.get(f"{room.base}room/").text
 
 
-@pytest.mark.long
 def test_a_teams_page_is_notified_of_its_own_commands_and_their_statuses():
     room = LiveRoom()
     key = PageKey(room.cluster(1).pk, None, room.enrollment(1).memberships.get().pk)

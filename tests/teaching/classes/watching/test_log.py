@@ -187,7 +187,6 @@ def test_old_commands_are_hidden_and_then_deleted(work):
     assert WatchedCommand.objects.get().text == "recent"
 
 
-@pytest.mark.long
 def test_a_team_shares_one_log_from_which_a_removed_student_disappears(redis, monkeypatch):
     monkeypatch.setattr(pending_lines, "share", lambda home: True)
     room = LiveRoom()

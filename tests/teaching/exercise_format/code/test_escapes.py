@@ -174,7 +174,6 @@ PIECES = [
 ]
 
 
-@pytest.mark.long
 @settings(max_examples=300, deadline=5000, suppress_health_check=[HealthCheck.too_slow])
 @given(st.lists(st.sampled_from(WORDS.split(" ") + PIECES), max_size=40).map(" ".join) | st.text(max_size=200))
 @example("x = [1]\nx.sort(key=x.append)")
@@ -216,7 +215,6 @@ def _larger(inner: st.SearchStrategy[str]) -> st.SearchStrategy[str]:
     )
 
 
-@pytest.mark.long
 @settings(max_examples=400, deadline=5000, suppress_health_check=[HealthCheck.too_slow])
 @given(st.lists(st.recursive(VALUES, _larger, max_leaves=8), min_size=1, max_size=5))
 def test_no_expression_does_anything_but_end(expressions: list[str]) -> None:

@@ -7,9 +7,6 @@ from core.teaching.exercise_format.steps.build import judged
 from tests.support.teaching.labs.worlds.reconcilers import GOOD, POD, STEP
 from tests.support.work import counting_calls
 
-pytestmark = pytest.mark.long
-
-
 COUNTS = """def reconcile(key, api):
     owner = api.get("replicasets", key)
     if owner is None:

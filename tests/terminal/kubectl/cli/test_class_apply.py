@@ -23,7 +23,7 @@ from tests.support.kinds import examples, row_of
 from tests.support.structure.code import ROOT
 from tests.support.terminal.kubectl.cli.applying import KINDS, edited, manifest, stored, two_clusters
 
-pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.usefixtures("transactional_db", "wall_clock")]
+pytestmark = [pytest.mark.system, pytest.mark.usefixtures("transactional_db", "wall_clock")]
 
 WEB = """\
 apiVersion: apps/v1

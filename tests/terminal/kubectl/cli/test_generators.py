@@ -11,8 +11,6 @@ from tests.support.scenarios import transcript
 from tests.support.web.dashboard.demo import working_world
 from tests.support.web.dashboard.hand import kubectl
 
-pytestmark = pytest.mark.long
-
 RECORDED = {
     each.command: "\n".join(each.expected)
     for each in transcript.parse(Path(__file__).with_name("kubectl-makes.txt").read_text())
@@ -35,7 +33,6 @@ def test_manifests_are_those_that_kubectl_writes() -> None:
     assert made == RECORDED
 
 
-@pytest.mark.slow
 @pytest.mark.system
 @pytest.mark.parametrize("command", [command for command in RECORDED if command.startswith("create ")])
 def test_what_was_recorded_is_what_kubectl_writes_today(command: str, tmp_path: Path) -> None:

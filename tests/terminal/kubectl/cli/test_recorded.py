@@ -10,7 +10,7 @@ from tests.support.terminal.kubectl.cli.recording import TRANSCRIPTS, executor
 from tests.support.terminal.kubectl.virtual import run_kubectl
 from tests.support.web.dashboard.demo import working_world
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.mark.parametrize("path", TRANSCRIPTS, ids=lambda path: path.stem)

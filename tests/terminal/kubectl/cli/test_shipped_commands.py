@@ -18,8 +18,6 @@ from tests.support.terminal.kubectl.shipped_commands import SOURCES, commands_in
 from tests.support.terminal.kubectl.virtual import run_kubectl
 from tests.support.web.dashboard.demo import moment_of, working_world
 
-pytestmark = pytest.mark.long
-
 
 def refusal(args: list[str]) -> str:
     """Return why a command is not built in. A sentence may name a verb alone."""
@@ -42,7 +40,7 @@ def test_commands_are_found_in_each_form_and_judged() -> None:
     assert [bool(refusal(args)) for args in found] == [False, True, True]
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 @pytest.mark.parametrize("pattern", SOURCES.values(), ids=SOURCES)
 def test_every_shipped_command_is_built_in(pattern: str) -> None:
     found = [(path, args) for path in sorted(ROOT.glob(pattern)) for args in commands_in(text_of(path))]

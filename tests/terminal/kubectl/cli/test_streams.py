@@ -12,7 +12,7 @@ from tests.support.terminal.kubectl.process import HOME
 from tests.support.terminal.kubectl.virtual import run_kubectl
 from tests.support.terminal.workstation.learner import learner_at
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 NO_REAL_KUBECTL = "/nonexistent/kubectl"
 """The server has a kubectl, and the commands fail if they try to run it."""

@@ -17,7 +17,7 @@ from tests.support.web.dashboard.demo import working_world
 from tests.support.web.dashboard.hand import kubectl
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 MAP = "<<EOF\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: settings\n{more}\nEOF"
 
@@ -36,7 +36,7 @@ def test_there_is_nothing_built_in_that_cannot_be_said() -> None:
     ] == []
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_help_describes_every_command_and_flag_and_its_examples_are_supported() -> None:
     described = set()
     for name in {*BUILT_IN, *verbs(), *HELP_ONLY}:

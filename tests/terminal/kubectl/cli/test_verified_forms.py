@@ -16,7 +16,7 @@ from core.terminal.kubectl.threads import in_thread
 from tests.support.terminal.kubectl.cli.comparison import comparing, varied_world
 from tests.support.world import World
 
-pytestmark = [pytest.mark.slow, pytest.mark.system]
+pytestmark = pytest.mark.system
 
 EXAMPLES = {
     "namespace": "kube-system",

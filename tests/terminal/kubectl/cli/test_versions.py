@@ -64,7 +64,7 @@ def subcommand_of(command: Command) -> list[str]:
     return ["config", *command.names[:1]] if command.verb == "config" else find_command(command)[0].split()
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_no_shown_command_has_a_deprecated_flag() -> None:
     found = {
         (source, command.verb, flag)
@@ -74,7 +74,7 @@ def test_no_shown_command_has_a_deprecated_flag() -> None:
     assert found == set()
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_the_oldest_kubectl_has_every_flag_that_the_terminal_passes_to_it() -> None:
     """`real_options` has the flags of kubectl 1.32, which is the oldest that `install_clients` accepts."""
     missing = {

@@ -6,7 +6,7 @@ from core.terminal.workstation.limits import RUNNING_CONTAINERS_MAX
 from tests.support.terminal.workstation.learner import learner_at
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 LOADS = {
     "kind": "docker build -t app:kind . && kind load docker-image app:kind --name dev",

@@ -59,7 +59,6 @@ def opens(browser, name):
     return is_open
 
 
-@pytest.mark.long
 def test_no_route_gives_an_unrelated_instructor_anything(four_tasks):
     owner, outsider = login("grace"), login("outsider")
     upload_task(owner)

@@ -10,8 +10,6 @@ from playwright.sync_api import Browser, Page, expect
 
 from tests.support.machine import Machine
 
-pytestmark = pytest.mark.slow
-
 GUIDE = Path(settings.BASE_DIR) / "docs" / "security.md"
 OFFERED = """() => [...document.querySelectorAll('[hx-post]')]
   .filter((one) => one.checkVisibility() && !one.closest('[inert]')).length"""

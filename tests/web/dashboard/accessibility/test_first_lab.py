@@ -2,14 +2,11 @@
 
 import re
 
-import pytest
 from playwright.sync_api import Browser, Locator, Page, expect
 
 from tests.support.machine import Machine
 from tests.support.teaching.labs.hands import Keys
 from tests.support.web.dashboard.announcements import Announcements
-
-pytestmark = pytest.mark.slow
 
 PATIENCE = 120_000  # milliseconds
 NODE_FAILURE = (

@@ -168,7 +168,7 @@ def test_what_is_not_there_is_said_in_json(client: Client) -> None:
     assert client.put("/api/clusters").status_code == 405
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_every_path_of_the_document_exists(client: Client) -> None:
     paths = client.get("/api/openapi.json").json()["paths"]
     World("lab")

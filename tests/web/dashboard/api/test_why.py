@@ -10,7 +10,7 @@ from tests.support.analysis.incidents.readers import why
 from tests.support.builders import make_pod
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture

@@ -232,7 +232,6 @@ def test_a_field_of_a_controlled_pod_leads_to_the_template(world):
     assert probe.path == ("spec", "template", "spec", "containers", 0, "readinessProbe")
 
 
-@pytest.mark.slow
 @pytest.mark.system
 def test_the_helm_lab_draws_a_release_with_its_revisions():
     """Its solution needs the real Helm, so this test creates the objects of the step `break`."""

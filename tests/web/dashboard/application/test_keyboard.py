@@ -12,7 +12,7 @@ from tests.support.traffic.clusters import blocked_database
 from tests.support.web.dashboard.geometry import VIEWPORTS
 from tests.support.web.dashboard.recorded_site import Feed, recorded_site, responses_of
 
-pytestmark = [pytest.mark.django_db, pytest.mark.system, pytest.mark.slow]
+pytestmark = [pytest.mark.django_db, pytest.mark.system]
 
 DOCUMENT = "/clusters/demo/application.json"
 POLICY, SERVICE = "object/networkpolicies.networking.k8s.io/default/deny-all", "service/default/api"

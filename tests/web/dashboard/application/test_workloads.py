@@ -108,7 +108,6 @@ def test_every_problem_has_a_card() -> None:
 
 
 @pytest.mark.system
-@pytest.mark.slow
 def test_the_view_opens_far_and_then_follows_the_user() -> None:
     world, path, requested = nine_tiers(), "/clusters/demo/application.json", []
     queries = {"workload=": f"workload={FIRST}", "=traffic": "level=traffic", "=application": ""}

@@ -15,7 +15,7 @@ from tests.support.chromium import chromium
 from tests.support.web.dashboard.by_hand import BASE, run, world_with
 from tests.support.web.dashboard.hand import kubectl
 
-pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.system, pytest.mark.django_db(transaction=True)]
 
 BESIDE_A_PANE = ((524, 190), (597, 200))  # the event log, and a lesson
 BOXES = ((330, 230), (480, 170), (580, 156), (700, 156), (830, 200), *BESIDE_A_PANE)

@@ -7,7 +7,7 @@ from tests.support.machine import Machine
 from tests.support.web.dashboard.geometry import VIEWPORTS
 from tests.support.web.dashboard.scenes.activities import SMALL_LAPTOP
 
-pytestmark = [pytest.mark.slow, pytest.mark.system]
+pytestmark = pytest.mark.system
 ALL_FIT = "(cards) => cards.every((card) => card.scrollWidth <= card.clientWidth)"
 
 

@@ -64,7 +64,6 @@ def leaking_world():
     return world
 
 
-@pytest.mark.long
 @pytest.mark.django_db(transaction=True)
 def test_recording_explains_failures_without_their_credentials():
     world = leaking_world()

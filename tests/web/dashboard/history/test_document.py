@@ -10,7 +10,7 @@ from tests.support.web.dashboard.history.incident import END, KILL, ROLLOUT, TOK
 from tests.support.web.dashboard.recorded_site import in_virtual_time
 from tests.support.world import START
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 URL = "/clusters/demo/history.json"
 

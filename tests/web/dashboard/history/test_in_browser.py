@@ -9,7 +9,7 @@ from tests.support.axe import violations
 from tests.support.chromium import chromium
 from tests.support.web.dashboard.history.incident import MARKUP, incident
 
-pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.system, pytest.mark.django_db(transaction=True)]
 
 SEEK = """async (now) => {
   const { snapshotAt } = await import('js/recording/seek.js');

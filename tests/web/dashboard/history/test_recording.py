@@ -27,7 +27,7 @@ from tests.support.web.dashboard.history.incident import HOST_PATH, MARKUP, PASS
 from tests.support.web.dashboard.routes.policies import POLICIES
 from tests.support.world import START
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 URL = "/clusters/demo/recording.html"
 

@@ -104,7 +104,6 @@ def assert_views_agree(world, pod, name):
     return process
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(("name", "cwd"), [("redis", "/data"), ("sidecar", "/"), ("debugger", "/tmp")])
 def test_the_views_agree_after_the_sources_have_changed(world, name, cwd):
     process = assert_views_agree(world, "db", name)
@@ -118,7 +117,6 @@ def test_the_command_is_that_of_the_first_process(world):
     assert output.split("\0")[:-1] == shown.inside.config["process"]["args"]
 
 
-@pytest.mark.long
 def test_a_container_that_restarts_with_a_new_image_gets_the_new_values(world):
     world.patch("secrets", "default", "keys", {"stringData": {"PASSWORD": "changed"}})
     pod = world.get("pods", "default", "db")
@@ -131,7 +129,6 @@ def test_a_container_that_restarts_with_a_new_image_gets_the_new_values(world):
     assert "nginx" in process["args"]
 
 
-@pytest.mark.long
 def test_the_views_agree_for_a_container_of_an_earlier_release():
     with (FIXTURES / "6d0b96d3-rich.cvz").open("rb") as file:
         forks.unpack(file)

@@ -14,7 +14,7 @@ from tests.support.web.dashboard.hand import client_of
 from tests.support.web.dashboard.scene import scene
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def deleted(world: World, subject: str, seconds: float = 60) -> Panel:

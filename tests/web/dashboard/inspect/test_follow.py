@@ -20,7 +20,7 @@ from tests.support.web.dashboard.demo import moment_of
 from tests.support.web.dashboard.opentelemetry import TRACES
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 SHOP = "deployments/default/shop"
 
 

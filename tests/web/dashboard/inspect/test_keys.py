@@ -18,7 +18,7 @@ from core.web.dashboard.inspect.registry import PANELS
 from tests.support.kinds import examples, row_of
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture

@@ -25,7 +25,7 @@ from tests.support.web.dashboard.demo import working_world
 from tests.support.web.dashboard.recorded_site import in_virtual_time
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture

@@ -8,7 +8,7 @@ from core.simulator.faults import act
 from tests.support.markup import compact
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 # "leader" and "other" stand for whoever leads at first, and the first of the others; "wait" lets five seconds pass
 WHYS = [

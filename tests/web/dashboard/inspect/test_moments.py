@@ -11,7 +11,7 @@ from tests.support.kubernetes.apiserver.objects import config_map
 from tests.support.web.dashboard.demo import moment_of
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def kept_world() -> World:

@@ -9,7 +9,7 @@ from core.web.dashboard.feed.compact import compact
 from tests.support.analysis.why.outlook import get
 from tests.support.web.dashboard.scenes import clusters
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 BATCH = f"inspect/object/{NODE_POOLS}/batch"
 

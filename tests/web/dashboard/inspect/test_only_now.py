@@ -9,7 +9,7 @@ from core.web.dashboard.inspect.registry import ONLY_NOW
 from tests.support.web.dashboard.demo import working_world
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 THEN = {"at": 50}
 WHY = {

@@ -17,8 +17,6 @@ from tests.support.web.dashboard.demo import moment_of, working_world
 from tests.support.web.dashboard.scene import scene
 from tests.support.world import World
 
-pytestmark = pytest.mark.long
-
 UP = make_pod("a").on("worker-1").ip("10.244.1.2").phase("Running").port(8080).obj()
 UP["status"]["containerStatuses"] = [{"name": "c", "state": {"running": {}}}]
 WEB = make_service("web").port(80).at("10.96.0.9").obj()

@@ -10,7 +10,7 @@ import pytest
 
 from tests.support.machine import ROOT
 
-pytestmark = [pytest.mark.long, pytest.mark.consistency]
+pytestmark = pytest.mark.quick
 
 SENTENCE, QUOTE = 5, 3
 """Words that make a sentence, and how many of them in a row are a quotation."""

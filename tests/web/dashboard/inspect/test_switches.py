@@ -56,7 +56,6 @@ def test_a_lab_that_hides_the_controller_manager_hides_its_controllers(client):
     assert "hidden for now" in f"{response.text} {response.headers}"
 
 
-@pytest.mark.long
 @pytest.mark.django_db(transaction=True)
 def test_a_saved_demo_repeats_the_fault_and_the_role(client, tmp_path):
     world = web_world()

@@ -24,7 +24,7 @@ from tests.support.analysis.why.outlook import get
 from tests.support.analysis.why.typed_calls import BLOCK_EGRESS, EXEC, typed, with_client
 from tests.support.traffic.clusters import view_of
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 RUN = "kubectl run once --rm -i --restart=Never --image=busybox --"
 WEB_IP = "$(kubectl get svc web -o jsonpath={.spec.clusterIP})"
 CASES = {

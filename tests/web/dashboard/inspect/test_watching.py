@@ -21,7 +21,7 @@ from tests.support.kubernetes.controllers.stage import deployment
 from tests.support.markup import compact
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture

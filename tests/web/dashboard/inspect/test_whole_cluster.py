@@ -15,7 +15,7 @@ from tests.support.builders import make_node, make_pod, make_service
 from tests.support.web.dashboard.demo import working_world
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 KILL, CUT = "kill", "partition"
 NODE, MANAGER = "node/worker-1", "controller-manager"

@@ -43,7 +43,7 @@ def test_an_answer_is_among_the_first_three_results(table: str, share: float) ->
     assert len(questions) - len(missed) >= share * len(questions), missed
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_the_sections_of_topics_and_answers_exist() -> None:
     pages = {page.address for page in all_pages()}
     sections = {f"{page.address}#{section.anchor}" for page in all_pages() for section in page.sections}

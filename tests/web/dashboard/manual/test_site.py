@@ -35,7 +35,7 @@ class Document(HTMLParser):
             self.links.add(target)
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_every_page_is_reachable_and_every_link_and_help_topic_exists(client: Client) -> None:
     documents: dict[str, Document] = {}
     waiting = ["/manual/"]

@@ -27,8 +27,6 @@ from tests.support.web.dashboard.menus import revealed
 from tests.support.web.dashboard.pictures.states import Story, at_rest, eventful
 from tests.support.web.reports.samples import MANIFEST
 
-pytestmark = pytest.mark.slow
-
 LOOKS = {
     # name → width, height, is dark, language
     "laptop": (1280, 800, False, "de"),
@@ -182,7 +180,7 @@ def visit(album: str, browser: Browser) -> Iterator[Visit]:
     assert not found, "\n".join(found)
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_no_panel_and_no_page_is_forgotten() -> None:
     folder, whole = (
         ROOT / "templates",

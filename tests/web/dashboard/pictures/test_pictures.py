@@ -16,8 +16,6 @@ from playwright.sync_api import Browser, BrowserContext, Page, expect
 from tests.support.axe import violations
 from tests.support.web.dashboard.pictures.states import SIZES, STATES, Story, slug
 
-pytestmark = pytest.mark.slow
-
 KNOWN = Path(__file__).parent / "known"
 SCALE = 3
 TOLERANCE = 0.002  # the share of pixels that may differ: a few words

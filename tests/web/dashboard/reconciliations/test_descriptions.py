@@ -27,7 +27,7 @@ from tests.support.web.dashboard.demo import moment_of
 from tests.support.web.dashboard.recorded_site import in_virtual_time
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 SHOP = "deployments/default/shop"
 URL = "/clusters/test/reconciliation.json"
 Shown = dict[str, Any]

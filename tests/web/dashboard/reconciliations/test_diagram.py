@@ -14,8 +14,6 @@ from tests.support.web.dashboard.geometry import crossed_labels, cut_off_labels,
 from tests.support.web.dashboard.reconciliations import Stepped, opened, record
 from tests.support.web.dashboard.scenes.sheet import REDRAWN, WINDOWS
 
-pytestmark = pytest.mark.slow
-
 DRAWING = "[data-region=reconciliation]"
 
 

@@ -7,7 +7,7 @@ import pytest
 from tests.support.teaching.classroom.people import allow_embedding
 from tests.support.web.dashboard.routes.decisions import LEGEND, Site, decision_table, limits_and_help
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 RECORD = Path(__file__).with_name("decisions.txt")
 

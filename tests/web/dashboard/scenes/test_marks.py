@@ -11,7 +11,7 @@ from tests.support.web.dashboard.recorded_site import responses_of
 from tests.support.web.dashboard.scenes import clusters
 from tests.support.web.dashboard.scenes.sheet import SCENES, opened, record
 
-pytestmark = [pytest.mark.slow, pytest.mark.system, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.system, pytest.mark.django_db(transaction=True)]
 HIGHLIGHT = """async (subject) => {
   const script = document.querySelector('script[src*=stage-page]');
   (await import(new URL('presentation.js', script.src))).present({ highlight: [subject] });

@@ -15,8 +15,6 @@ from tests.support.web.dashboard.open_node import PART, on_node, pulling
 from tests.support.web.dashboard.recorded_site import Responses, responses_of
 from tests.support.web.dashboard.scenes.sheet import Scene, opened, resize
 
-pytestmark = pytest.mark.slow
-
 SCENE = Scene(pulling, {}, part=PART)
 SNAPSHOT = "/clusters/test/snapshot.json"
 FIRST_LAYER = "document.querySelector('#part [data-row=pull] progress').value"

@@ -15,8 +15,6 @@ from tests.support.web.dashboard.recorded_site import Responses
 from tests.support.web.dashboard.scenes.clusters import LONGEST_NAME
 from tests.support.web.dashboard.scenes.sheet import SCENES, WINDOWS, opened, record, resize
 
-pytestmark = pytest.mark.slow
-
 Recorded = dict[str, Responses]
 
 

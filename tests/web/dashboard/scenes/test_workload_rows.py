@@ -12,7 +12,7 @@ from tests.support.axe import violations
 from tests.support.chromium import chromium
 from tests.support.web.dashboard.scenes.sheet import SCENES, opened, record, resize
 
-pytestmark = [pytest.mark.slow, pytest.mark.system]
+pytestmark = pytest.mark.system
 
 SCENE = "stopped-controllers"
 WEB = "object/deployments.apps/default/web"

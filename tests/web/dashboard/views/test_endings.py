@@ -10,7 +10,7 @@ from core.simulator.engine.history.checkpoints import Why, keep
 from tests.support.builders import make_pod
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture

@@ -10,7 +10,7 @@ from tests.support.kubernetes.controllers.workloads.autoscalers import make_hpa
 from tests.support.web.dashboard.demo import working_world
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 ASKS = {
     "member": ("member/etcd-0", "etcdctl"),
@@ -109,7 +109,7 @@ def test_runtime_lists_its_containers_with_their_state(client: Client) -> None:
     assert "<td>running</td>" in page
 
 
-@pytest.mark.consistency
+@pytest.mark.quick
 def test_every_kind_is_asked_here() -> None:
     others = {
         "pod",

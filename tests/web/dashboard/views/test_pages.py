@@ -16,7 +16,7 @@ from tests.support.markup import compact
 from tests.support.web.dashboard.demo import working_world
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def test_home_without_clusters_invites_to_make_one(client: Client) -> None:

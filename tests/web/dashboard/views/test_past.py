@@ -8,7 +8,7 @@ from core.web.dashboard.inspect.registry import ONLY_NOW, PANELS
 from tests.support.web.dashboard.demo import working_world
 from tests.support.world import START, World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture

@@ -10,7 +10,7 @@ from core.simulator.faults.experiments import text_of
 from tests.support.web.dashboard.views.htmx import said, send
 from tests.support.world import World
 
-pytestmark = [pytest.mark.long, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 WORDS = {"verb": "kill", "target": "scheduler"}
 
@@ -33,7 +33,6 @@ def run(world: World, seconds: float) -> None:
     pause(world)
 
 
-@pytest.mark.slow  # the panel starts the process that could look ahead
 def test_a_guess_is_kept_until_the_fault_and_shown_after_it(client: Client, lab: World) -> None:
     here = "predict/kill/scheduler"
     send(client, "do/guess", **WORDS, question="noticed", answer="soon", here=here)

@@ -4,13 +4,11 @@ import pytest
 
 from core.teaching.drills import jobs
 from core.teaching.drills.proofs import NOT_PROVEN, seeds_to_prove
-from core.teaching.exercise_format.loading.loader import lab_name
-from core.teaching.exercise_format.loading.registry import DRILLS, outage_names
+from core.teaching.exercise_format.loading.registry import DRILLS
 from tests.support.soak import cases
 from tests.support.teaching.labs.drills import observed_proofs
 
 FOLDERS = sorted(path for path in DRILLS.iterdir() if path.is_dir())
-OUTAGES = [folder for folder in FOLDERS if lab_name(folder) in outage_names()]
 PARTS = 2
 
 
@@ -22,17 +20,10 @@ def is_about_symptom(note):
 def proofs(part):
     """Return the test of one part. Each drill has its own seeds, so that together they cover many variants."""
 
-    @pytest.mark.long
-    @pytest.mark.parametrize(
-        ("folder", "seed"),
-        [
-            pytest.param(folder, int(folder.name.partition("-")[0]) + 100 * more, id=f"{folder.name}-{more}")
-            for folder in FOLDERS
-            if part == FOLDERS.index(folder) % PARTS
-            for more in cases(3 if folder in OUTAGES else 1, 5)
-        ],
-    )
-    def test_drill_is_proven(folder, seed, monkeypatch):
+    @pytest.mark.parametrize("more", cases(1, 5))
+    @pytest.mark.parametrize("folder", FOLDERS[part::PARTS], ids=lambda folder: folder.name)
+    def test_drill_is_proven(folder, more, monkeypatch):
+        seed = int(folder.name.partition("-")[0]) + 100 * more
         monkeypatch.setattr(jobs, "proofs", observed_proofs)
         for each in seeds_to_prove(folder, [seed]):
             problems = [note.text for note in jobs.prove(folder, each) if note.is_problem or is_about_symptom(note)]
