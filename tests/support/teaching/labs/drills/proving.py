@@ -4,11 +4,13 @@ import pytest
 
 from core.teaching.drills import jobs
 from core.teaching.drills.proofs import NOT_PROVEN, seeds_to_prove
-from core.teaching.exercise_format.loading.registry import DRILLS
+from core.teaching.exercise_format.loading.loader import lab_name
+from core.teaching.exercise_format.loading.registry import DRILLS, outage_names
 from tests.support.soak import cases
 from tests.support.teaching.labs.drills import observed_proofs
 
 FOLDERS = sorted(path for path in DRILLS.iterdir() if path.is_dir())
+OUTAGES = [folder for folder in FOLDERS if lab_name(folder) in outage_names()]
 PARTS = 2
 
 
