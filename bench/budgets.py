@@ -35,7 +35,7 @@ class Budget:
 
     def verdict(self, value: float) -> str:
         if self == RATIO_ONLY:
-            return "see make bench-release"
+            return "see make bench NAME=release"
         return "reached" if self.is_met(value) else "MISSED"
 
 

@@ -1,6 +1,6 @@
-"""`make bench-growth`: measures what operations cost at the usual size and at ten times that size.
+"""`make bench NAME=growth`: measures what operations cost at the usual size and at ten times that size.
 
-Each size runs inline in a new process, and times are CPU time. To measure a class over HTTP, use `make bench-sizing`.
+Each size runs inline in a new process, and times are CPU time. To measure a class over HTTP, use `make bench NAME=sizing`.
 """
 
 import argparse

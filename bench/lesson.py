@@ -1,4 +1,4 @@
-"""`make bench-lesson`: a class that works at the pace of people. `classroom.py` is the burst.
+"""`make bench NAME=lesson`: a class that works at the pace of people. `classroom.py` is the burst.
 
 The students join at even intervals during one period of two minutes. Each loads the lab page, and types six commands in
 each period, of which the first rolls out three Pods. The lesson ends after a second period with the whole class.

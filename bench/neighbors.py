@@ -1,4 +1,4 @@
-"""`make bench-neighbors`: the latencies of a class while one more student's cluster is idle, and while it is heavy."""
+"""`make bench NAME=neighbors`: the latencies of a class while one more student's cluster is idle, and while it is heavy."""
 
 import argparse
 import os

@@ -1,4 +1,4 @@
-"""`make bench-node-loss`: the class benchmark, while each student has a shop under load and all kill a node at once.
+"""`make bench NAME=node-loss`: the class benchmark, while each student has a shop under load and all kill a node at once.
 
 The students work until the Node is NotReady and the remaining Pods are overloaded. A Pod that is bound to the dead node
 waits five minutes for its eviction, so each student cordons that node first.

@@ -1,4 +1,4 @@
-"""`make bench-overload`: a lesson with more arrivals than the server can take."""
+"""`make bench NAME=overload`: a lesson with more arrivals than the server can take."""
 
 from bench import lesson
 from bench.budgets import OVERLOAD_BUDGETS

@@ -1,4 +1,4 @@
-"""`make bench-peer`: sends the same requests to cluster-viz and to a real API server, and compares their speed."""
+"""`make bench NAME=peer`: sends the same requests to cluster-viz and to a real API server, and compares their speed."""
 
 import argparse
 import multiprocessing

@@ -1,4 +1,4 @@
-"""The CPU time of *Do it for me*, on each step of some labs. `make bench-lesson` prints its median."""
+"""The CPU time of *Do it for me*, on each step of some labs. `make bench NAME=lesson` prints its median."""
 
 import statistics
 import time

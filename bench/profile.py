@@ -1,4 +1,4 @@
-"""`make profile`: where the microseconds of a pod go. One process, inline, a temporary SQLite file; cProfile by module.
+"""`make bench NAME=profile`: where the microseconds of a pod go, by cProfile, inline on a temporary SQLite file.
 
 Each row is the time spent in a package itself (not in what it calls), per pod of a Deployment from apply to Ready.
 """

@@ -1,4 +1,4 @@
-"""`make bench-release`: compares this working tree with the last release. This tree generates the load for both."""
+"""`make bench NAME=release`: compares this working tree with the last release. This tree generates the load for both."""
 
 import argparse
 import os

@@ -1,4 +1,4 @@
-"""`make bench-sizing`: the latencies of a class, and the CPU time, memory and writes that each student costs.
+"""`make bench NAME=sizing`: the latencies of a class, and the CPU time, memory and writes that each student costs.
 
 A class has three phases. It is *idle* with its lab pages open, it is *working* as in `classroom.py`, and then it has
 *shells*: each student has a terminal open and a Pod that requests a Service once a second.

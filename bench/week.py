@@ -1,4 +1,4 @@
-"""`make bench-week`: runs a cluster inline for a virtual week, and prints its rows, disk space and memory after each day."""
+"""`make bench NAME=week`: runs a cluster inline for a virtual week, and prints its rows, disk space and memory daily."""
 
 import argparse
 import sys

@@ -17,7 +17,7 @@ from core.lib.kube.remembering import remembered
 from core.linux.kernel.throttling import PERIOD
 
 PAGE = 4096  # bytes
-TOO_SMALL = 2 << 20  # the highest memory limit under which `make compare-nodes` has seen runc fail
+TOO_SMALL = 2 << 20  # the highest memory limit under which `make compare NAME=nodes` has seen runc fail
 PIDS_MAX = 4096  # podPidsLimit of this cluster's kubelets
 SLICES = {
     "Guaranteed": "kubepods.slice",

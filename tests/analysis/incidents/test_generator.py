@@ -1,4 +1,4 @@
-"""A sample of `make incidents`: one harmful seed for each application and layout, and for each other kind."""
+"""A sample of `make bench NAME=incidents`: one harmful seed for each application and layout, and for each other kind."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""A cluster that is left running stops growing. `make bench-week` measures the same with the real retention."""
+"""A cluster that is left running stops growing. `make bench NAME=week` measures the same with the real retention."""
 
 import pytest
 

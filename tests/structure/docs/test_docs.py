@@ -70,6 +70,7 @@ def test_an_index_lists_every_page_of_its_folder(folder):
 
 
 def test_the_readme_is_short_enough_to_read():
+    """The manual has no such limit, which would force a cut elsewhere for each new sentence."""
     assert len(README.split()) <= 750
 
 
@@ -102,14 +103,16 @@ def test_every_subcommand_and_variable_is_documented():
     assert {name for name in variables if f"| `{name}` |" not in page + hosting} == set()
 
 
-def test_every_make_target_is_explained_by_help():
-    makefile = (ROOT / "Makefile").read_text()
-    phony = re.search(r"^\.PHONY: (.+)$", makefile, re.MULTILINE).group(1).split()
-    told = subprocess.run(
-        ["make", "--no-print-directory", "help"], cwd=ROOT, capture_output=True, text=True, check=True
-    ).stdout
-    assert set(phony) == {line.split()[0] for line in told.splitlines() if line.startswith(" ")}
-    assert re.findall(r"^\S.*", told, re.MULTILINE) == ["Run:", "Develop:", "Test:", "Measure:"]
+def test_make_help_fits_one_screen_and_the_manual_names_the_other_targets():
+    declared = " ".join(re.findall(r"^\.PHONY: (.+)$", (ROOT / "Makefile").read_text(), re.MULTILINE)).split()
+    lines = subprocess.check_output(["make", "--no-print-directory", "help"], cwd=ROOT, text=True).splitlines()
+    assert len(lines) < 24
+    assert max(map(len, lines)) <= 80
+
+    listed = {line.split()[0] for line in lines if line.startswith(" ")}
+    documented = {target for path in DOCUMENTS for target in re.findall(r"`make ([a-z-]+)", path.read_text())}
+    only_for_other_targets = {"node", "test-rest"}
+    assert set(declared) - listed - documented == only_for_other_targets
 
 
 CODE = re.compile(r"^```[a-z]*\n(.*?)^```$|`([^`\n]+)`", re.MULTILINE | re.DOTALL)

@@ -1,6 +1,6 @@
 """Where the recorded responses of a real API server are. They are not part of this repository.
 
-`make test-system` ends by running this module, so that a passing run does not seem to include a replay that it left out.
+`make check` ends by running this module, so that a passing run does not seem to include a replay that it left out.
 """
 
 import os
@@ -18,5 +18,5 @@ def are_there() -> bool:
 
 if __name__ == "__main__" and not are_there():
     print(
-        "Not run: tests/e2e/system/replay.py. It needs recordings of a real API server: see docs/internals/testing.md."
+        "Not run: tests/e2e/system/replay.py. It needs recordings of a real API server: see docs/internals/comparisons.md."
     )

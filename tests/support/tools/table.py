@@ -1,4 +1,4 @@
-"""Every program that `make test-system` and `make lint` need, and where it comes from."""
+"""Every program that `make check` and `make lint` need, and where it comes from."""
 
 import os
 import sys

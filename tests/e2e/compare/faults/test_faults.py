@@ -1,4 +1,4 @@
-"""The simulated control plane has the outcomes that `make compare-faults` finds on a real one."""
+"""The simulated control plane has the outcomes that `make compare NAME=faults` finds on a real one."""
 
 import pytest
 

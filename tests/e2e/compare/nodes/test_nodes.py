@@ -1,4 +1,4 @@
-"""Simulated nodes have the outcomes that `make compare-nodes` has recorded on real ones."""
+"""Simulated nodes have the outcomes that `make compare NAME=nodes` has recorded on real ones."""
 
 from functools import cache
 

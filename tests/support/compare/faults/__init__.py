@@ -1,1 +1,1 @@
-"""`make compare-faults`: applies the faults of `faults.yaml` to a real control plane and to a simulated one."""
+"""`make compare NAME=faults`: applies the faults of `faults.yaml` to a real control plane and to a simulated one."""

@@ -1,4 +1,4 @@
-"""`make compare-nodes`: runs the same Pods on real nodes and on simulated ones, and reports what differs.
+"""`make compare NAME=nodes`: runs the same Pods on real nodes and on simulated ones, and reports what differs.
 
 `case_files.py` reads the cases, `runner.py` runs them on one of `clusters.py`, and `outcomes.py` turns the observations into
 text and compares it. `timelines.py` does the same for what a watch shows.

@@ -1,4 +1,4 @@
-"""Reads and checks files of cases. docs/internals/testing.md describes their format."""
+"""Reads and checks files of cases. docs/internals/comparisons.md describes their format."""
 
 from dataclasses import dataclass, field
 from pathlib import Path

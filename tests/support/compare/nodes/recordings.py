@@ -22,7 +22,7 @@ def read(name: str, folder: Path = FOLDER) -> dict[str, Any]:
 def update(name: str, entries: dict[str, Any], folder: Path = FOLDER) -> None:
     text = yaml.dump(read(name, folder) | entries, Dumper=_Dumper, sort_keys=False)
     folder.mkdir(parents=True, exist_ok=True)
-    (folder / f"{name}.yaml").write_text(f"# Written by `make compare-nodes OPTIONS=--record`.\n{text}")
+    (folder / f"{name}.yaml").write_text(f"# Written by `make compare NAME=nodes OPTIONS=--record`.\n{text}")
 
 
 def as_tables() -> str:

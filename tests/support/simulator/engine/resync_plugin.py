@@ -6,7 +6,7 @@ import pytest
 
 from tests.support.simulator.engine.resync import observing_resyncs, take_missing_wake_ups
 
-ADVICE = "A watch or a timer is missing. See 'Missing wake-ups' in docs/internals/testing.md."
+ADVICE = "A watch or a timer is missing. See 'Missing wake-ups' in docs/internals/test-reference.md."
 
 
 @pytest.fixture(scope="session", autouse=True)

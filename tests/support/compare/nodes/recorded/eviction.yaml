@@ -1,4 +1,4 @@
-# Written by `make compare-nodes OPTIONS=--record`.
+# Written by `make compare NAME=nodes OPTIONS=--record`.
 empty-dir-over-its-limit: |
   pod: hostIP phase=Failed podIP qosClass=BestEffort reason=Evicted startTime message=Usage of EmptyDir volume "data" exceeds the limit "1Mi".
   conditions: PodReadyToStartContainers=False, Initialized=True, Ready=False reason=PodFailed, ContainersReady=False reason=PodFailed, PodScheduled=True

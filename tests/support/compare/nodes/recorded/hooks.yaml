@@ -1,4 +1,4 @@
-# Written by `make compare-nodes OPTIONS=--record`.
+# Written by `make compare NAME=nodes OPTIONS=--record`.
 post-start-writes-a-file: |
   pod: hostIP phase=Running podIP qosClass=BestEffort startTime
   conditions: PodReadyToStartContainers=True, Initialized=True, Ready=True, ContainersReady=True, PodScheduled=True

@@ -1,4 +1,4 @@
-# Written by `make compare-nodes OPTIONS=--record`.
+# Written by `make compare NAME=nodes OPTIONS=--record`.
 readiness-command-fails: |
   pod: hostIP phase=Running podIP qosClass=BestEffort startTime
   conditions: PodReadyToStartContainers=True, Initialized=True, Ready=False reason=ContainersNotReady message=containers with unready status: [main], ContainersReady=False reason=ContainersNotReady message=containers with unready status: [main], PodScheduled=True

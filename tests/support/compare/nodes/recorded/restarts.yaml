@@ -1,4 +1,4 @@
-# Written by `make compare-nodes OPTIONS=--record`.
+# Written by `make compare NAME=nodes OPTIONS=--record`.
 crash-at-once: |
   at 0 s: restarts=0 0/1 Pending phase=Pending
   at 0 s: restarts=0 0/1 ContainerCreating phase=Pending

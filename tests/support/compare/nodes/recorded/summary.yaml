@@ -1,4 +1,4 @@
-# Written by `make compare-nodes OPTIONS=--record`.
+# Written by `make compare NAME=nodes OPTIONS=--record`.
 versions: kubelet v1.34.3, containerd 1.6.20 and Linux 6.1.0-61-cloud-amd64
 rollout:
   real:

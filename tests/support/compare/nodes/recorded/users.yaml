@@ -1,4 +1,4 @@
-# Written by `make compare-nodes OPTIONS=--record`.
+# Written by `make compare NAME=nodes OPTIONS=--record`.
 root: |
   pod: hostIP phase=Succeeded podIP qosClass=BestEffort startTime
   conditions: PodReadyToStartContainers=False, Initialized=True reason=PodCompleted, Ready=False reason=PodCompleted, ContainersReady=False reason=PodCompleted, PodScheduled=True
