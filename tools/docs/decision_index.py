@@ -14,7 +14,7 @@ SUBJECTS = {
     "The terminal": (22, 40, 41, 62, 65, 66),
     "Exercises and classes": (26, 27, 31, 43, 44, 45, 60, 67, 68, 70, 71, 75, 78, 87, 93, 95),
     "Performance and scale": (29, 30, 53, 69, 76, 85, 89),
-    "Packaging and upgrades": (33, 34, 35, 37, 83, 84, 99),
+    "Packaging and upgrades": (33, 34, 35, 37, 84, 99),
 }
 OTHER = "Other subjects"
 SUCCESSOR = re.compile(r"\[Decision (\d+)\]\(\S+\) supersedes ([^.]*)")
