@@ -12,7 +12,7 @@ from tests.support.chromium import chromium
 
 @pytest.fixture(scope="module")
 def browser() -> Iterator[Browser]:
-    """One for all tests of a file, for it starts slowly. Each page of `new_page` remembers nothing of another."""
+    """Its pages close after the last test of a file. Each page of `new_page` remembers nothing of another."""
     with chromium() as started:
         yield started
 
