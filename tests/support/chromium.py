@@ -80,6 +80,7 @@ class Launcher:
     def __init__(self) -> None:
         self.playwright = sync_playwright().start()
         self.loop = asyncio.get_running_loop()
+        self.loop.set_exception_handler(report_unless_abandoned)
         self.browsers: dict[str, Browser] = {}
         self.users = 0
         atexit.register(self.stop)
@@ -113,6 +114,12 @@ class Launcher:
             for browser in self.browsers.values():
                 browser.close()
             self.playwright.stop()
+
+
+def report_unless_abandoned(loop: asyncio.AbstractEventLoop, context: dict[str, Any]) -> None:
+    """A request that a test holds back leaves a task behind. asyncio would log it as an error during a later test."""
+    if not context["message"].startswith("Task was destroyed"):
+        loop.default_exception_handler(context)
 
 
 def responds(browser: Browser) -> bool:
