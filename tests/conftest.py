@@ -24,6 +24,7 @@ from tests.support.machine import Machine
 from tests.support.ports import free_port
 from tests.support.tools.database import cached_migrations
 from tests.support.wall_clock import ManualWallClock, stop_wall_clock
+from tests.support.web.dashboard.live_demo import create_demo
 
 pytest_plugins = [
     "tests.support.tools.suites",
@@ -169,5 +170,5 @@ def new_machine() -> Iterator[Machine]:
 @pytest.fixture(scope="module")
 def machine(empty_machine: Machine) -> Machine:
     """The shared instance with a new cluster `demo`."""
-    empty_machine.manage("demo")
+    create_demo(empty_machine)
     return empty_machine
