@@ -44,9 +44,15 @@ export class TopBar {
     sayWhole(this.counter, this.counterTexts);
   }
 
+  /** Edit the text node. A new node would make Chromium check the bar's `:has()` selectors, and restyle every pane. */
+  showTime(text) {
+    const node = this.clock.firstChild;
+    if (node.data !== text) node.data = text;
+  }
+
   /** What time alone changes. `now` is {time, hops}: the cluster's time, and the director's. */
   tick(state, now) {
-    setText(this.clock, clock(now.time - state.started));
+    this.showTime(clock(now.time - state.started));
     setText(this.programme.firstElementChild, nextAct(state, now.time));
     this.programme.toggleAttribute('hidden', !state.programme);
     const left = untold(state, now.hops).map(([kind, count]) => MANY[kind]?.(count) ?? `+${count} ${kind}`);
