@@ -1,6 +1,7 @@
 """A share link in an iframe of another site, and the diagram as a file."""
 
 import re
+from collections.abc import Iterator
 from pathlib import Path
 from urllib.parse import urlsplit
 from xml.etree import ElementTree
@@ -9,9 +10,14 @@ import pytest
 from playwright.sync_api import Browser, Page, Request, expect
 
 from core.lib.instance.public import EMBED_ORIGINS
+from tests.support.chromium import chromium
 from tests.support.machine import Machine
-from tests.support.web.dashboard.menus import choose_level, from_menu
-from tests.support.web.dashboard.recorded_site import web_server
+from tests.support.soak import in_soak
+from tests.support.web.dashboard.demo import working_world
+from tests.support.web.dashboard.geometry import VIEWPORTS
+from tests.support.web.dashboard.menus import from_menu
+from tests.support.web.dashboard.recorded_site import responses_of, web_server
+from tests.support.web.dashboard.scenes.dashboard import dashboard_of
 
 PAINT = """(canvas) => {
   const context = canvas.getContext('2d');
@@ -24,26 +30,34 @@ PAINT = """(canvas) => {
 }"""
 
 
+@pytest.fixture
+def browser() -> Iterator[Browser]:
+    """For one test only, because the others use the database."""
+    with chromium() as started:
+        yield started
+
+
+@pytest.mark.soak
 def test_allowed_site_shows_the_live_diagram_until_the_link_is_revoked(
-    open_page: Page, machine: Machine, browser: Browser
+    page: Page, machine: Machine, browser: Browser
 ) -> None:
-    open_page.evaluate("location.hash = 'sharing/'")
-    open_page.locator("#make-link").click()
-    course_page = {"/": open_page.locator("#embed-code").input_value().encode()}
+    page.evaluate("location.hash = 'sharing/'")
+    page.locator("#make-link").click()
+    course_page = {"/": page.locator("#embed-code").input_value().encode()}
     allowed = machine.environment[EMBED_ORIGINS]  # localhost, which is another site than the instance's 127.0.0.1
     with (
         web_server(course_page, port=urlsplit(allowed).port or 0),
         web_server(course_page) as other_port,
-        browser.new_page() as page,
+        browser.new_page() as visitor,
     ):
-        with page.expect_console_message(lambda message: "frame-ancestors" in message.text):
-            page.goto(f"http://localhost:{other_port}/")
-        frame = page.frame_locator("iframe")
+        with visitor.expect_console_message(lambda message: "frame-ancestors" in message.text):
+            visitor.goto(f"http://localhost:{other_port}/")
+        frame = visitor.frame_locator("iframe")
         expect(frame.locator("#picture")).to_have_count(0)
 
         requests: list[Request] = []
-        page.on("request", lambda request: requests.append(request))
-        page.goto(allowed)
+        visitor.on("request", lambda request: requests.append(request))
+        visitor.goto(allowed)
         expect(frame.locator("body")).to_have_attribute("data-level", "overview")
         frame.locator("#picture [data-inspect='member/etcd-1']").first.click()
         expect(frame.locator("#inspector h2")).to_contain_text("etcd-1")
@@ -54,14 +68,14 @@ def test_allowed_site_shows_the_live_diagram_until_the_link_is_revoked(
         embedded = [request for request in requests if "/embed/" in request.url and request.response()]
         assert {request.header_value("cookie") for request in embedded} == {None}
 
-        page.locator("iframe").evaluate("(frame) => { frame.style.width = '360px'; }")
+        visitor.locator("iframe").evaluate("(frame) => { frame.style.width = '360px'; }")
         frame.locator("#levels [value=application]").click()
         frame.locator("#levels [value=components]").click()
 
-        open_page.locator("#take-back").click()
+        page.locator("#take-back").click()
         expect(frame.locator(".shut-veil")).to_be_visible()
         expect(frame.locator("#picture")).to_be_hidden()
-        page.reload()
+        visitor.reload()
         expect(frame.locator("h1")).to_have_text("This link is not valid")
 
 
@@ -72,19 +86,28 @@ def saved(page: Page, extension: str, folder: Path) -> Path:
     return file
 
 
+@pytest.fixture
+def still_page(transactional_db: None, level: str) -> Iterator[Page]:
+    """A recorded cluster. The diagram of a running one can change between a save and the comparison."""
+    responses = responses_of(working_world("test"), "", "application.json")
+    with chromium() as browser, dashboard_of(browser, responses, f"?level={level}", VIEWPORTS["laptop"]) as dashboard:
+        dashboard.show(responses)
+        yield dashboard.page
+
+
+@pytest.mark.system
 @pytest.mark.parametrize(
-    ("level", "theme", "diagram"), [("application", "dark", "#application-graph"), ("internals", "light", "#picture")]
+    ("level", "theme", "diagram"),
+    [("application", "dark", "#application-graph"), in_soak("internals", "light", "#picture")],
 )
 def test_saved_diagram_looks_like_the_page(
-    open_page: Page, level: str, theme: str, diagram: str, tmp_path: Path
+    still_page: Page, level: str, theme: str, diagram: str, tmp_path: Path
 ) -> None:
-    open_page.emulate_media(color_scheme=theme)
-    open_page.goto(f"{open_page.url.partition('?')[0]}?level={level}")
-    pod = open_page.locator(f"{diagram} [data-inspect^='pod/default/web-'] text").first
+    still_page.emulate_media(color_scheme=theme)
+    pod = still_page.locator(f"{diagram} [data-inspect^='pod/default/web-'] text").first
     expect(pod).to_be_visible()
-    expect(open_page.locator("#faults")).to_have_text("Healthy", timeout=90_000)  # both files show the same state
-    svg, png = saved(open_page, "svg", tmp_path), saved(open_page, "png", tmp_path)
-    assert (svg.name, png.name) == (f"demo-{level}.svg", f"demo-{level}.png")
+    svg, png = saved(still_page, "svg", tmp_path), saved(still_page, "png", tmp_path)
+    assert (svg.name, png.name) == (f"test-{level}.svg", f"test-{level}.png")
 
     root = ElementTree.parse(svg).getroot()
     assert pod.text_content() in root.itertext()
@@ -97,17 +120,17 @@ def test_saved_diagram_looks_like_the_page(
     assert background is not None
     assert background.get("fill") == {"light": "#f5f3ef", "dark": "#0e1115"}[theme]
     header = png.read_bytes()
-    later = ElementTree.parse(saved(open_page, "svg", tmp_path)).getroot()  # the live diagram can grow between saves
-    sizes = [[2 * int(each.attrib[side]) for side in ("width", "height")] for each in (root, later)]
-    assert [int.from_bytes(header[at : at + 4]) for at in (16, 20)] in sizes
+    size = [2 * int(root.attrib[side]) for side in ("width", "height")]
+    assert [int.from_bytes(header[at : at + 4]) for at in (16, 20)] == size
 
 
-def test_saved_diagram_has_the_flows_and_what_the_canvas_draws(open_page: Page, tmp_path: Path) -> None:
-    choose_level(open_page, "internals")
-    flows = open_page.locator("#picture [data-flow] .mark-dots")
+@pytest.mark.system
+@pytest.mark.parametrize("level", ["internals"])
+def test_saved_diagram_has_the_flows_and_what_the_canvas_draws(still_page: Page, tmp_path: Path) -> None:
+    flows = still_page.locator("#picture [data-flow] .mark-dots")
     expect(flows).to_have_count(4)
-    open_page.locator("#overlay").evaluate(PAINT)
-    diagram = ElementTree.parse(saved(open_page, "svg", tmp_path))
+    still_page.locator("#overlay").evaluate(PAINT)
+    diagram = ElementTree.parse(saved(still_page, "svg", tmp_path))
     dotted = {path.get("d") for path in diagram.findall(".//{*}path[@stroke-dasharray]")}
     assert {flow.get_attribute("d") for flow in flows.all()} <= dotted
     (image,) = diagram.findall("{*}image")
