@@ -7,8 +7,9 @@ import { WHOLE } from '../../../../static/js/layout.js';
 import { chanceState, dice } from './chance.mjs';
 import { collisions } from './drawn.mjs';
 import { WINDOWS, look, planFor, scaleFor } from './looking.mjs';
+import { sweep } from './sweep.mjs';
 
-const SEEDS = Number(process.env.SEEDS ?? 12);
+const SEEDS = Number(process.env.SEEDS ?? sweep(12, 2));
 const CLOSER = [{ ...WHOLE, zoom: 2.5, x: 0.7, y: 0.3 }, { ...WHOLE, zoom: 9, x: 0.8, y: 0.4 }];
 const PARTLY = [{ objects: true, components: false, messages: true }, { objects: false, components: true, messages: false }].map((layers) => ({ ...WHOLE, layers }));
 const SIMPLE = ['overview', 'components'].map((level) => ({ ...WHOLE, level }));

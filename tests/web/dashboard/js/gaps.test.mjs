@@ -14,6 +14,7 @@ import { dice } from './chance.mjs';
 import { collisions, drawn } from './drawn.mjs';
 import { LOOPS, drawAll } from './looking.mjs';
 import { columns, pod, snapshot } from './pictures.mjs';
+import { sweep } from './sweep.mjs';
 
 const VIEW = { ...WHOLE, level: 'components' };
 const LAPTOP = [920, 471];
@@ -102,7 +103,7 @@ const VIEWS = {
 };
 for (const [name, view] of Object.entries(VIEWS)) {
   test(`each open gap is written or counted, and covers nothing, with ${name}`, () => {
-    for (const seed of range(18)) {
+    for (const seed of range(sweep(18, 6))) {
       const state = generated(seed);
       for (const pane of [LAPTOP, [930, 270], [600, 500], [390, 560]]) {
         const { plan, parts } = drawAll(state, pane, { ...VIEW, ...view }, 1);

@@ -10,6 +10,7 @@ import { fromSnapshot } from '../../../../static/js/model/state.js';
 import { drawn } from './drawn.mjs';
 import { LOOPS, WINDOWS, look } from './looking.mjs';
 import { columns, node, pod, snapshot } from './pictures.mjs';
+import { sweep } from './sweep.mjs';
 
 const LOOKED_AT = ['1280×800', '1920×1080', 'a phone', '1280×800, stage mode']; // all of them are in crowds.test.mjs
 const WORDS = [['Running', 'ok'], ['ContainerCreating', 'make'], ['CrashLoopBackOff', 'bad'], ['Terminating', 'gone']];
@@ -62,8 +63,8 @@ function picture({ members, nodes, etcd = {}, queues = ['active'], claims = fals
 
 for (const [name, more] of Object.entries(STATES)) {
   test(`no word covers another when ${name}`, () => {
-    for (const members of [1, 2, 3, 4, 5, 6, 7])
-      for (const nodes of [2, 6, 12, 100]) {
+    for (const members of sweep([1, 2, 3, 4, 5, 6, 7], [3, 7]))
+      for (const nodes of sweep([2, 6, 12, 100], [2, 12])) {
         const state = picture({ members, nodes, ...more });
         for (const window of LOOKED_AT) assert.deepEqual(look(state, WINDOWS[window]), [], `${members} members, ${nodes} nodes, ${window}`);
       }
