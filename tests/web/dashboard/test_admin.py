@@ -86,6 +86,7 @@ from core.models import (
     WebhookCall,
     Week,
 )
+from tests.support.soak import in_soak
 
 pytestmark = pytest.mark.django_db
 
@@ -219,20 +220,14 @@ def test_every_model_is_there_but_those_of_private_files_and_votes() -> None:
     )
 
 
+@pytest.mark.parametrize(
+    "queries", [pytest.param(SEARCHES[:2], id="list and search"), in_soak(SEARCHES[2:] + FILTERS, id="others")]
+)
 @pytest.mark.parametrize("model", MODELS, ids=lambda model: model.__name__)
-def test_list_search_and_filters_open(staff: Client, rows: dict[type[Model], Model], model: type[Model]) -> None:
-    queries = [
-        "",
-        "?q=odd",
-        f"?q={HTML}",
-        "?q=%00",
-        "?cluster__id__exact=1",
-        "?p=2",
-        "?p=99999",
-        "?o=1.-2",
-        "?kind=raft.vote",
-    ]
-    for query in [*queries, "?resource=pods", "?nonsense=1"]:
+def test_list_search_and_filters_open(
+    staff: Client, rows: dict[type[Model], Model], model: type[Model], queries: list[str]
+) -> None:
+    for query in queries:
         answer = staff.get(path(model, query), follow=True)
         assert answer.status_code == 200, query
         assert HTML not in answer.content.decode()

@@ -11,6 +11,7 @@ from core.simulator.faults import NothingToDo, UnknownTarget, act
 from core.web.dashboard.feed import snapshot as feed
 from core.web.dashboard.feed.snapshot import Picture, snapshot_then
 from tests.support.builders import make_pod
+from tests.support.soak import cases
 from tests.support.web.dashboard.demo import working_world
 from tests.support.world import World
 
@@ -47,7 +48,7 @@ def do_something(world: World, draw: random.Random) -> None:
             world.create("pods", make_pod(f"p{draw.randrange(10**6)}").obj())
 
 
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", cases(1, 3))
 def test_the_past_is_as_it_was(seed: int) -> None:
     world, draw = working_world(), random.Random(seed)
     told: list[tuple[float, Picture]] = []
