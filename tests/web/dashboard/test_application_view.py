@@ -3,6 +3,7 @@
 import re
 from pathlib import Path
 
+import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.support.axe import violations
@@ -47,6 +48,7 @@ def start_lab(page: Page, machine: Machine) -> ClusterClient:
     return cluster
 
 
+@pytest.mark.soak
 def test_a_learner_sees_a_stale_variable_beside_a_synced_file(
     empty_machine: Machine, browser: Browser, tmp_path: Path
 ) -> None:

@@ -50,6 +50,7 @@ AN_ELECTION = """(picture) => {
 }"""
 
 
+@pytest.mark.soak
 def test_election_is_told_before_what_follows_it(page: Page) -> None:
     expect(page.locator("#quorum")).to_have_attribute("title", re.compile("^3 of 3 running"))
     page.locator("#picture .member.leader").click()
@@ -60,6 +61,7 @@ def test_election_is_told_before_what_follows_it(page: Page) -> None:
     expect(page.locator("#quorum")).to_have_attribute("title", re.compile("^3 of 3 running"))
 
 
+@pytest.mark.soak
 def test_killed_scheduler_leaves_its_room_stopped_until_it_is_back(page: Page) -> None:
     page.locator('#picture [data-inspect="scheduler/"]').first.click()
     panel = page.locator("#inspector")
@@ -77,6 +79,7 @@ def test_packet_is_sent_to_a_service_and_its_way_shown(page: Page) -> None:
     expect(page.locator("#inspector")).to_contain_text("DNAT")
 
 
+@pytest.mark.soak
 def test_volume_appears_leads_to_its_class_and_goes(machine: Machine, page: Page) -> None:
     demo, path = machine.cluster("demo"), "/api/v1/namespaces/default/persistentvolumeclaims"
     expect(page.locator("#picture")).not_to_contain_text("Volumes")
@@ -106,6 +109,7 @@ def test_pending_pod_says_why_and_leads_to_the_node_that_is_too_small(machine: M
     demo.session.delete(f"{demo.url}{path}/big", timeout=30).raise_for_status()
 
 
+@pytest.mark.soak
 def test_packet_goes_from_node_to_node_while_their_wire_is_whole(page: Page) -> None:
     page.locator('#picture [data-inspect="node/worker-2"]').first.click()
     panel = page.locator("#inspector")
@@ -119,6 +123,7 @@ def test_packet_goes_from_node_to_node_while_their_wire_is_whole(page: Page) -> 
     expect(panel.locator(".why")).to_contain_text("and worker-1 responded")
 
 
+@pytest.mark.soak
 def test_service_dies_with_a_kube_proxy_of_the_first_mode(page: Page) -> None:
     page.locator('#picture [data-inspect="component/kube-proxy/worker-1"]').click()
     panel = page.locator("#inspector")
@@ -156,6 +161,7 @@ def test_what_is_broken_is_healed_from_the_menu_and_the_open_panel_shows_it(page
     expect(page.locator("#inspector").get_by_role("button", name="Kill", exact=True)).to_be_visible()
 
 
+@pytest.mark.soak
 def test_workers_are_found_from_the_menu_and_can_be_killed_as_it_says(machine: Machine, page: Page) -> None:
     keep_event_log_open(page)
     from_menu(page, "Workers").click()
@@ -169,6 +175,7 @@ def test_workers_are_found_from_the_menu_and_can_be_killed_as_it_says(machine: M
     assert machine.children()["worker"] != pid
 
 
+@pytest.mark.soak
 def test_group_is_opened_by_its_gauge_grows_and_leads_to_its_keys(page: Page) -> None:
     panel = page.locator("#inspector")
     page.locator('#picture [data-inspect="etcd/"]').click()
@@ -189,6 +196,7 @@ def test_group_is_opened_by_its_gauge_grows_and_leads_to_its_keys(page: Page) ->
     expect(panel.locator(".real")).to_contain_text("etcdctl get --prefix /registry/configmaps/kube-system/ --keys-only")
 
 
+@pytest.mark.soak
 def test_standby_takes_over_from_a_killed_scheduler(page: Page) -> None:
     page.locator('#picture [data-inspect="scheduler/"]').first.click()
     inspector = page.locator("#inspector")
@@ -200,6 +208,7 @@ def test_standby_takes_over_from_a_killed_scheduler(page: Page) -> None:
     expect(leader).to_have_attribute("aria-label", re.compile("scheduler-2, leader"), timeout=60_000)
 
 
+@pytest.mark.soak
 def test_component_that_lost_an_event_acts_on_the_past_until_it_lists_anew(machine: Machine, page: Page) -> None:
     """It runs before the tests that lose a node: the next change of a busy object would repair the cache at once."""
     page.locator('#picture [data-inspect="controllers/"]').first.click()
@@ -213,6 +222,7 @@ def test_component_that_lost_an_event_acts_on_the_past_until_it_lists_anew(machi
     expect(panel.locator(".why")).to_contain_text("What does it do?")
 
 
+@pytest.mark.soak
 def test_machine_that_is_terminated_at_the_cloud_takes_its_node_with_it(machine: Machine, page: Page) -> None:
     room = page.locator('#picture [data-inspect="node/worker-3"]')
     room.first.click()
@@ -223,6 +233,7 @@ def test_machine_that_is_terminated_at_the_cloud_takes_its_node_with_it(machine:
     expect(page.locator("#story-list")).to_contain_text("does not exist in the cloud provider")
 
 
+@pytest.mark.soak
 def test_node_that_runs_short_of_memory_by_a_click_says_so_and_gets_it_back(page: Page) -> None:
     page.locator('#picture [data-inspect="node/worker-2"]').first.click()
     panel = page.locator("#inspector")
@@ -244,6 +255,7 @@ def test_who_watches_is_listed_and_an_admission_plugin_switched(page: Page) -> N
     expect(panel.get_by_role("button", name="Enable AlwaysPullImages")).to_be_visible()
 
 
+@pytest.mark.soak
 def test_load_is_turned_up_by_a_click_and_the_autoscaler_says_what_it_reckons(machine: Machine, page: Page) -> None:
     demo = machine.cluster("demo")
     reference = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}

@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.axe import violations
@@ -10,6 +11,7 @@ from tests.support.machine import Machine
 PATIENCE = 60_000  # milliseconds
 
 
+@pytest.mark.soak
 def test_traffic_shell_and_files(page: Page, machine: Machine) -> None:
     plots = page.locator("#plots")
     expect(plots).to_contain_text(re.compile(r"last minute\s*success \d+ %"), timeout=PATIENCE)

@@ -5,6 +5,7 @@ import subprocess
 import sys
 from urllib.parse import urlsplit
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.axe import violations
@@ -30,6 +31,7 @@ PASTE = """(editor, text) => {
 }"""
 
 
+@pytest.mark.soak
 def test_a_node_is_found_broken_and_followed_with_the_keyboard(open_page: Page) -> None:
     page, press = open_page, open_page.keyboard.press
     page.evaluate("document.addEventListener('cv:filter', ({ detail }) => { window.filtered = detail.subjects; })")
@@ -65,6 +67,7 @@ def test_a_node_is_found_broken_and_followed_with_the_keyboard(open_page: Page) 
     expect(page.locator("#outlook-why")).to_be_hidden()
 
 
+@pytest.mark.soak
 def test_a_link_that_scrolls_below_the_pointer_takes_no_highlight(page: Page) -> None:
     page.clock.install()
     page.evaluate("location.hash = 'everything/nodes'")
@@ -75,7 +78,8 @@ def test_a_link_that_scrolls_below_the_pointer_takes_no_highlight(page: Page) ->
         assert (page.locator("#spotlight").get_attribute("data-on") == "true") == is_lit
 
 
-def test_an_incident_shows_its_cause_which_the_keyboard_can_fix(machine: Machine, page: Page) -> None:
+def test_an_incident_shows_its_cause_which_the_keyboard_can_fix(machine: Machine, open_page: Page) -> None:
+    page = open_page
     expect(page.locator("#faults")).to_have_text("Healthy")
     cluster = machine.cluster(page.url.split("/")[4])
     services = f"{cluster.url}/api/v1/namespaces/default/services"
@@ -109,6 +113,7 @@ def test_an_incident_shows_its_cause_which_the_keyboard_can_fix(machine: Machine
     expect(page.locator(".ended").first).to_be_visible()
 
 
+@pytest.mark.soak
 def test_waiting_jobs_show_their_position_and_end_with_the_page(machine: Machine, page: Page) -> None:
     first = "Your simulation is number 1 in the queue."
     page.set_viewport_size({"width": 1366, "height": 650})
@@ -140,6 +145,7 @@ def test_waiting_jobs_show_their_position_and_end_with_the_page(machine: Machine
     cluster.session.delete(f"{services}/queued").raise_for_status()
 
 
+@pytest.mark.soak
 def test_a_fix_shows_what_it_deletes_before_it_does(machine: Machine, page: Page) -> None:
     expect(page.locator("#faults")).to_have_text("Healthy")
     cluster = machine.cluster(page.url.split("/")[4])
@@ -169,6 +175,7 @@ def test_a_pasted_block_keeps_its_indentation(open_page: Page) -> None:
     expect(open_page.locator("#editor textarea[name=text]")).to_have_value("  - image: db\n    env:\n    - name: A")
 
 
+@pytest.mark.soak
 def test_goals_result_and_continue_stay_in_sight_beside_a_panel(machine: Machine, page: Page) -> None:
     page.set_viewport_size(VIEWPORTS["laptop"])
     page.goto(f"http://127.0.0.1:{machine.port}/labs/")

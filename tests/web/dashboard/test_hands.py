@@ -1,5 +1,6 @@
 """A person who changes the cluster from its page: applies, scales and edits."""
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.machine import Machine
@@ -17,6 +18,7 @@ def write_over(page: Page, line: str, text: str) -> None:
     page.keyboard.type(text)
 
 
+@pytest.mark.soak
 def test_manifest_is_applied_from_the_menu(page: Page) -> None:
     from_menu(page, "Apply").click()
     page.get_by_role("button", name="Deployment", exact=True).click()
@@ -39,6 +41,7 @@ def test_fault_stands_on_its_line_and_what_was_typed_survives_a_reload(page: Pag
     expect(page.locator(".cm-content")).to_contain_text("80000")
 
 
+@pytest.mark.soak
 def test_workload_is_scaled_beside_its_number(page: Page) -> None:
     page.locator('#picture [data-inspect="object/deployments.apps/default/web"]').click()
     stepper = page.locator("#inspector .stepper")

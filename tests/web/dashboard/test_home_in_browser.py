@@ -8,7 +8,8 @@ from tests.support.machine import Machine, eventually
 pytestmark = pytest.mark.system
 
 
-def test_one_key_breaks_the_cluster_on_the_first_screen(machine: Machine, page: Page) -> None:
+def test_one_key_breaks_the_cluster_on_the_first_screen(machine: Machine, blank_page: Page) -> None:
+    page = blank_page
     page.set_viewport_size({"width": 1280, "height": 800})
     page.goto(f"http://127.0.0.1:{machine.port}/")
     frame = page.frame_locator("#live iframe")
@@ -37,6 +38,7 @@ def test_one_key_breaks_the_cluster_on_the_first_screen(machine: Machine, page: 
     expect(page.get_by_role("heading", level=1)).not_to_be_in_viewport()
 
 
+@pytest.mark.soak
 def test_a_small_laptop_shows_start_and_every_topic_without_scrolling(new_machine: Machine, page: Page) -> None:
     page.set_viewport_size({"width": 1366, "height": 650})
     page.goto(f"http://127.0.0.1:{new_machine.port}/")
@@ -52,6 +54,7 @@ def test_a_small_laptop_shows_start_and_every_topic_without_scrolling(new_machin
     expect(page.get_by_role("list", name="Topics")).to_be_in_viewport(ratio=1)
 
 
+@pytest.mark.soak
 def test_an_invalid_expert_setting_comes_into_view(machine: Machine, page: Page) -> None:
     page.goto(f"http://127.0.0.1:{machine.port}/")
     page.get_by_text("Expert settings").click()
@@ -61,6 +64,7 @@ def test_an_invalid_expert_setting_comes_into_view(machine: Machine, page: Page)
     expect(page.get_by_label("Seed")).to_be_focused()
 
 
+@pytest.mark.soak
 def test_the_dashboard_leads_to_the_manual_and_its_search(page: Page) -> None:
     page.locator("#menu > summary").press("Enter")
     page.locator("#menu-help > summary").press("Enter")

@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from playwright.sync_api import Browser, Page, Route, expect
 
 from tests.support.axe import violations
@@ -34,6 +35,7 @@ def choose(page: Page, level: str) -> None:
     expect(page.locator(DRAWN[level]).first).to_be_visible()
 
 
+@pytest.mark.soak
 def test_a_new_visitor_starts_at_components_and_every_level_fits(machine: Machine, browser: Browser) -> None:
     demo, address = machine.cluster("demo"), f"http://127.0.0.1:{machine.port}/clusters/demo/"
     eventually(lambda: len(demo.ready_pods()) == 4)
@@ -63,6 +65,7 @@ def test_a_new_visitor_starts_at_components_and_every_level_fits(machine: Machin
     page.close()
 
 
+@pytest.mark.soak
 def test_two_clicks_kill_a_member_or_a_node_at_every_level(machine: Machine, page: Page) -> None:
     cluster = machine.create_cluster("empty", profile="instant")
     page.set_viewport_size(VIEWPORTS["laptop"])

@@ -51,6 +51,7 @@ def test_wheel_leads_closer_and_the_link_leads_there_again(machine: Machine, bro
     page.close()
 
 
+@pytest.mark.soak
 def test_layers_can_be_switched_off(machine: Machine, browser: Browser) -> None:
     page = look(machine, browser)
     revealed(page.locator("#layers")).get_by_role("button", name="components").click()
@@ -62,6 +63,7 @@ def test_layers_can_be_switched_off(machine: Machine, browser: Browser) -> None:
     page.close()
 
 
+@pytest.mark.soak
 def test_projector_is_read_from_the_back_row_and_driven_by_a_remote(machine: Machine, browser: Browser) -> None:
     page = look(machine, browser)
     page.keyboard.press("b")
@@ -82,6 +84,7 @@ def test_projector_is_read_from_the_back_row_and_driven_by_a_remote(machine: Mac
     page.close()
 
 
+@pytest.mark.soak
 def test_service_lights_up_with_its_pods(machine: Machine, browser: Browser) -> None:
     page = look(machine, browser)
     service = page.locator('#picture [data-inspect="service/default/web"]')
@@ -95,6 +98,7 @@ def test_service_lights_up_with_its_pods(machine: Machine, browser: Browser) -> 
     page.close()
 
 
+@pytest.mark.soak
 def test_phone_scrolls_one_way_and_a_panel_can_be_closed(machine: Machine, browser: Browser) -> None:
     page = look(machine, browser, width=390, height=844)
     assert page.evaluate(TOO_WIDE) <= 0

@@ -19,13 +19,23 @@ NAMES = """() => [...document.querySelectorAll('#picture .hit')].map((hit) => {
 })"""
 
 
-def test_everything_is_named_by_what_is_written_on_it(page: Page) -> None:
+def test_everything_is_named_by_what_is_written_on_it(open_page: Page) -> None:
+    page = open_page
     expect(page.locator("#picture .pod.ok")).to_have_count(6)
     named = page.evaluate(NAMES)
     assert len(named) > 30
     assert [(written, label) for written, label in named if not label.startswith(written)] == []
 
 
+def test_the_clock_keeps_its_text_node(open_page: Page) -> None:
+    """With a new node in each frame, Chromium would restyle every pane."""
+    clock = open_page.locator("#clock")
+    node = clock.evaluate_handle("(clock) => clock.firstChild")
+    expect(clock).not_to_have_text(clock.inner_text())
+    assert node.evaluate("(node) => node.isConnected")
+
+
+@pytest.mark.soak
 @pytest.mark.parametrize(("width", "height"), [(1024, 768), (820, 1180)], ids=["across", "upright"])
 def test_tablet_shows_a_panel_and_returns_to_the_diagram(page: Page, width: int, height: int) -> None:
     page.set_viewport_size({"width": width, "height": height})
@@ -38,6 +48,7 @@ def test_tablet_shows_a_panel_and_returns_to_the_diagram(page: Page, width: int,
     expect(page.locator("#picture .member").first).to_be_focused()
 
 
+@pytest.mark.soak
 def test_tablet_that_is_turned_has_room_for_its_bars_before_the_picture_is_drawn_anew(page: Page) -> None:
     page.set_viewport_size({"width": 3840, "height": 900})
     page.wait_for_function("() => document.querySelector('.time-hand').offsetLeft > 900", timeout=60_000)
@@ -47,7 +58,8 @@ def test_tablet_that_is_turned_has_room_for_its_bars_before_the_picture_is_drawn
     eventually(lambda: page.evaluate("document.documentElement.scrollWidth") == 820)
 
 
-def test_menu_of_what_is_broken_closes_by_key_and_by_click_elsewhere(page: Page) -> None:
+def test_menu_of_what_is_broken_closes_by_key_and_by_click_elsewhere(open_page: Page) -> None:
+    page = open_page
     for close in (lambda: page.keyboard.press("Escape"), lambda: page.locator("#clock").click()):
         page.locator("#faults").click()
         expect(page.locator("#fault-list")).to_be_visible()
@@ -55,6 +67,7 @@ def test_menu_of_what_is_broken_closes_by_key_and_by_click_elsewhere(page: Page)
         expect(page.locator("#fault-list")).to_be_hidden()
 
 
+@pytest.mark.soak
 def test_nothing_is_claimed_before_something_is_known(page: Page) -> None:
     page.route("**/snapshot.json?compact", lambda route: None)
     page.route(re.compile(r"/application\.json"), lambda route: None)
@@ -65,6 +78,7 @@ def test_nothing_is_claimed_before_something_is_known(page: Page) -> None:
     page.unroute_all()
 
 
+@pytest.mark.soak
 def test_picture_outlives_the_process_that_serves_it(machine: Machine, browser: Browser) -> None:
     with stage(machine, browser) as (page, _):
         os.kill(machine.children()["web"], signal.SIGKILL)
@@ -95,6 +109,7 @@ def test_tile_of_a_large_cluster_can_be_clicked_while_the_pointer_is_over_it(ope
     expect(open_page.locator("#inspector h2")).to_contain_text("worker-1")
 
 
+@pytest.mark.soak
 def test_time_bar_works_without_its_history_and_requests_it_again(machine, browser):
     with stage(machine, browser) as (page, _):
         marks = page.locator("#timeline .marks > span")
@@ -108,7 +123,8 @@ def test_time_bar_works_without_its_history_and_requests_it_again(machine, brows
         expect(marks.first).to_be_visible()
 
 
-def test_cluster_is_deleted_only_after_a_question(machine: Machine, page: Page) -> None:
+def test_cluster_is_deleted_only_after_a_question(machine: Machine, blank_page: Page) -> None:
+    page = blank_page
     machine.create_cluster("lab", workers=0, profile="instant")
     page.goto(f"http://127.0.0.1:{machine.port}/")
     page.get_by_role("button", name="Delete cluster lab").click()
@@ -121,6 +137,7 @@ def test_cluster_is_deleted_only_after_a_question(machine: Machine, page: Page) 
     expect(page.get_by_role("link", name="lab", exact=True)).to_have_count(0)
 
 
+@pytest.mark.soak
 def test_what_is_pressed_in_the_first_moment_waits_and_is_done(machine: Machine, page: Page) -> None:
     with scripts_held(page):
         page.goto(f"http://127.0.0.1:{machine.port}/clusters/demo/", wait_until="commit")
@@ -131,19 +148,22 @@ def test_what_is_pressed_in_the_first_moment_waits_and_is_done(machine: Machine,
     expect(moments).not_to_have_attribute("aria-busy", "true")
 
 
-def test_nothing_is_deleted_in_the_first_moment_without_a_question(machine: Machine, page: Page) -> None:
+def test_nothing_is_deleted_in_the_first_moment_without_a_question(machine: Machine, blank_page: Page) -> None:
+    page = blank_page
     with scripts_held(page):
         page.goto(f"http://127.0.0.1:{machine.port}/", wait_until="commit")
         page.get_by_role("button", name="Delete cluster demo").click()
     expect(page.get_by_role("dialog")).to_contain_text("Delete demo?")
 
 
-def test_click_on_nothing_opens_nothing(page: Page) -> None:
+def test_click_on_nothing_opens_nothing(open_page: Page) -> None:
+    page = open_page
     page.locator("#picture").click(position={"x": 4, "y": 4})
     expect(page.locator("#side")).not_to_have_attribute("data-open", "true")
 
 
-def test_keyboard_alone_reaches_a_member_and_comes_back(page: Page) -> None:
+def test_keyboard_alone_reaches_a_member_and_comes_back(open_page: Page) -> None:
+    page = open_page
     expect(page.locator("#picture .member")).to_have_count(3)
     page.locator("#picture .member").first.focus()
     page.keyboard.press("Enter")
@@ -152,8 +172,11 @@ def test_keyboard_alone_reaches_a_member_and_comes_back(page: Page) -> None:
     expect(page.locator("#inspector .kick")).to_have_count(0)
 
 
+@pytest.mark.soak
 def test_text_twin_obeys_and_shows_it(page: Page) -> None:
     page.keyboard.press("t")
+    expect(page.get_by_role("heading", name="etcd", exact=True)).to_be_visible()
+    expect(page.locator("#twin")).to_contain_text("of 3 running")
     page.get_by_role("button", name="Kill scheduler").click()
     expect(page.get_by_role("button", name="Restart scheduler")).to_be_visible()
     expect(page.locator("#said")).not_to_be_empty()
@@ -161,7 +184,8 @@ def test_text_twin_obeys_and_shows_it(page: Page) -> None:
     expect(page.get_by_role("button", name="Kill scheduler")).to_be_visible()
 
 
-def test_answer_to_a_command_does_not_replace_what_was_opened_meanwhile(page: Page) -> None:
+def test_answer_to_a_command_does_not_replace_what_was_opened_meanwhile(open_page: Page) -> None:
+    page = open_page
     held = []
     page.route("**/do/fault", lambda route: held.append(route))
     page.locator('#picture [data-inspect="scheduler/"]').first.click()
@@ -178,7 +202,8 @@ def test_answer_to_a_command_does_not_replace_what_was_opened_meanwhile(page: Pa
     expect(page.locator("#faults")).to_contain_text("Healthy")
 
 
-def test_closed_panel_is_not_filled_by_a_late_response(page: Page) -> None:
+def test_closed_panel_is_not_filled_by_a_late_response(open_page: Page) -> None:
+    page = open_page
     page.locator('#picture [data-inspect="scheduler/"]').first.click()
     expect(page.locator("#inspector h2")).to_be_visible()
     held = []
@@ -191,13 +216,8 @@ def test_closed_panel_is_not_filled_by_a_late_response(page: Page) -> None:
     assert page.locator("#inspector h2").count() == 0
 
 
-def test_text_twin_says_the_same(page: Page) -> None:
-    page.keyboard.press("t")
-    expect(page.get_by_role("heading", name="etcd", exact=True)).to_be_visible()
-    expect(page.locator("#twin")).to_contain_text("of 3 running")
-
-
-def test_the_menu_leads_to_all_objects(page: Page) -> None:
+def test_the_menu_leads_to_all_objects(open_page: Page) -> None:
+    page = open_page
     panel = page.locator("#inspector")
     from_menu(page, "All objects").click()
     panel.get_by_role("button", name="Namespace", exact=True).click()

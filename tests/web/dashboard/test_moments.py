@@ -13,6 +13,7 @@ import requests
 from playwright.sync_api import Browser, Page, expect
 
 from tests.support.machine import Machine, eventually
+from tests.support.soak import sweep
 
 NAME = "moments"
 
@@ -61,7 +62,7 @@ def fault(machine: Machine, verb: str, target: str) -> None:
     requests.post(url(machine, "faults"), json={"verb": verb, "target": target}, timeout=10).raise_for_status()
 
 
-@pytest.mark.parametrize("gap", [0.3, 1.0, 2.0])
+@pytest.mark.parametrize("gap", sweep([0.3, 1.0, 2.0], checked=[0.3]))
 def test_a_quorum_lost_while_an_election_is_told_is_seen_to_be_lost(machine: Machine, page: Page, gap: float) -> None:
     first = eventually(lambda: leader(machine), 30)
     fault(machine, "kill", first)
@@ -75,6 +76,7 @@ def test_a_quorum_lost_while_an_election_is_told_is_seen_to_be_lost(machine: Mac
     expect(page.locator("#picture")).to_contain_text("no quorum: no ")  # nobody can win
 
 
+@pytest.mark.soak
 def test_one_write_that_waits_is_one_open_row_and_is_answered_once(machine: Machine, page: Page) -> None:
     for member in ("etcd-0", "etcd-1"):
         fault(machine, "kill", member)
@@ -100,6 +102,7 @@ def test_one_write_that_waits_is_one_open_row_and_is_answered_once(machine: Mach
     expect(rows).to_contain_text("500")
 
 
+@pytest.mark.soak
 def test_a_frozen_server_is_noticed_and_no_time_passes_in_the_picture(machine: Machine, page: Page) -> None:
     expect(page.locator("#timeline")).to_contain_text("LIVE")
     web = machine.children()["web"]

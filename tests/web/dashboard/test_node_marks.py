@@ -144,6 +144,7 @@ def test_the_shortest_election_timer_wins_and_the_gauge_counts_the_members():
     assert sum(key.startswith("segment") for key in card["etcd/"]) == 1
 
 
+@pytest.mark.soak
 def test_a_machine_is_labelled_from_its_start_until_its_drain():
     world = clusters.failing_pools()
     marks, hidden = shown(world), shown(world, is_secret=True)

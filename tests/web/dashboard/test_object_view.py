@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from core.teaching.exercise_format.loading.registry import lab_named
@@ -46,6 +47,7 @@ def test_the_object_view_follows_the_cluster_and_opens_its_panels(page: Page, ma
     demo.kubectl("delete", "service", "typo")  # its incident would take the focus in the other tests
 
 
+@pytest.mark.soak
 def test_the_overview_shows_the_field_at_the_editors_cursor(page: Page, machine: Machine) -> None:
     page.goto(f"http://127.0.0.1:{machine.port}/clusters/demo/?level=objects")
     for path, field in (("services", "targetPort"), ("deployments.apps", "replicas")):
@@ -54,6 +56,7 @@ def test_the_overview_shows_the_field_at_the_editors_cursor(page: Page, machine:
         expect(page.locator(".app-row.is-selected")).to_contain_text(field)
 
 
+@pytest.mark.soak
 def test_a_double_click_opens_a_card_and_a_new_scope_starts_at_the_top(page: Page, machine: Machine) -> None:
     page.set_viewport_size({"width": 1366, "height": 450})
     page.goto(f"http://127.0.0.1:{machine.port}/clusters/demo/?level=objects")
@@ -70,6 +73,7 @@ def test_a_double_click_opens_a_card_and_a_new_scope_starts_at_the_top(page: Pag
     assert page.locator("#application-bar select").evaluate(scroll_after_change) == 0
 
 
+@pytest.mark.soak
 def test_a_step_sets_its_level_once_and_its_highlights_follow_the_learners_level(page: Page, machine: Machine) -> None:
     lab = lab_named("a-rollout-gone-wrong")
     page.goto(f"http://127.0.0.1:{machine.port}/labs/")
@@ -97,6 +101,7 @@ def test_a_step_sets_its_level_once_and_its_highlights_follow_the_learners_level
     expect(body).to_have_attribute("data-level", lab.steps[1].presentation.level)
 
 
+@pytest.mark.soak
 def test_an_incident_does_not_hide_the_edited_object(page: Page, machine: Machine) -> None:
     demo = machine.cluster("demo")
     service = {"metadata": {"name": "other"}, "spec": {"selector": {"app": "wbe"}, "ports": [{"port": 80}]}}

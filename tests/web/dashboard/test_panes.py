@@ -11,6 +11,8 @@ from tests.support.web.dashboard.menus import from_menu, revealed
 from tests.support.web.dashboard.panes import PANES, expect_panes
 from tests.support.web.dashboard.staging import wait_for_the_demos_plot
 
+pytestmark = pytest.mark.soak
+
 EDITOR_SIZE = """(scroller) => {
   const line = scroller.querySelector('.cm-line');
   const range = new Range();

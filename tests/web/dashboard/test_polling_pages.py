@@ -32,6 +32,7 @@ COUNT_REQUESTS = """() => {
 }"""
 
 
+@pytest.mark.soak
 def test_lab_refreshes_a_changed_node_after_two_and_a_half_seconds_until_it_closes() -> None:
     world = clusters.game_day()
     responses = responses_of(world, "lab/", f"part?name={PART}")

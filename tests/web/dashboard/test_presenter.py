@@ -2,6 +2,7 @@
 
 from pathlib import Path
 
+import pytest
 from playwright.sync_api import Browser, expect
 
 from tests.support.machine import Machine, eventually
@@ -39,6 +40,7 @@ def test_story_goes_on_and_back_by_the_keys_of_a_remote(empty_machine: Machine, 
     page.close()
 
 
+@pytest.mark.soak
 def test_detour_shows_the_changes_and_returning_undoes_them(empty_machine: Machine, browser: Browser) -> None:
     with presented(browser, empty_machine, "moving-data") as page:
         page.keyboard.press("PageDown")
@@ -67,6 +69,7 @@ def test_detour_shows_the_changes_and_returning_undoes_them(empty_machine: Machi
         expect(page.locator("#picture")).not_to_contain_text("question")
 
 
+@pytest.mark.soak
 def test_command_that_writes_no_object_is_a_detour_too(empty_machine: Machine, browser: Browser) -> None:
     with presented(browser, empty_machine, "moving-data") as page:
         type_line(page, "kubectl exec deploy/recipes -- sh -c 'sleep 2; echo $((6 * 7))nd'")
@@ -74,6 +77,7 @@ def test_command_that_writes_no_object_is_a_detour_too(empty_machine: Machine, b
         expect(page.locator("#shell")).to_contain_text("42nd", timeout=PATIENCE)
 
 
+@pytest.mark.soak
 def test_second_window_follows_and_an_idle_page_stops_polling(empty_machine: Machine, browser: Browser) -> None:
     with presented(browser, empty_machine, "node") as page:
         projector = page.context.new_page()
@@ -93,6 +97,7 @@ def test_second_window_follows_and_an_idle_page_stops_polling(empty_machine: Mac
         eventually(is_idle)
 
 
+@pytest.mark.soak
 def test_export_button_saves_a_file_or_shows_the_error(
     empty_machine: Machine, browser: Browser, tmp_path: Path
 ) -> None:
@@ -115,6 +120,7 @@ def test_export_button_saves_a_file_or_shows_the_error(
     page.close()
 
 
+@pytest.mark.soak
 def test_present_button_opens_the_demo_or_shows_the_error(
     empty_machine: Machine, browser: Browser, tmp_path: Path
 ) -> None:

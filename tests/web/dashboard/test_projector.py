@@ -26,6 +26,7 @@ from core.teaching.demos.views import caption_context
 from core.teaching.demos.virtual import VirtualDemo
 from core.web.dashboard.matrices.selection import MATRICES
 from tests.support.chromium import PATIENCE, chromium
+from tests.support.soak import sweep
 from tests.support.teaching.labs.exports import EVERY_VIEW, open_scene
 from tests.support.web.dashboard.demo import working_world
 from tests.support.web.dashboard.geometry import VIEWPORTS, cut_off_labels, overlapping_panes, small_text
@@ -146,6 +147,7 @@ def scene_problems(page: Page, number: int, viewport: str) -> list[str]:
     return [f"{name}: {problem}" for problem in problems_of(page, viewport)]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("name", sorted(path.stem for path in SHIPPED.glob("*.txt")))
 def test_every_scene_can_be_read(exported: tuple[Path, int], browser: Browser) -> None:
     path, count = exported
@@ -158,7 +160,7 @@ def test_every_scene_can_be_read(exported: tuple[Path, int], browser: Browser) -
     assert not problems, "\n".join(problems)
 
 
-@pytest.mark.parametrize("viewport", VIEWPORTS)
+@pytest.mark.parametrize("viewport", sweep(VIEWPORTS, checked=["laptop"]))
 @pytest.mark.parametrize("name", [""], ids=["views"])
 def test_live_scenes_can_be_read_and_agree_with_the_export(
     live_scenes: list[Responses], exported: tuple[Path, int], browser: Browser, viewport: str
@@ -182,6 +184,7 @@ def test_live_scenes_can_be_read_and_agree_with_the_export(
             assert not scene_problems(page, number, viewport)
 
 
+@pytest.mark.soak
 def test_second_click_of_a_double_click_skips_nothing(live_scenes: list[Responses], browser: Browser) -> None:
     running = live_scenes[1][f"{LIVE}showing/do/on"].replace(b'data-turn="on"', b'data-turn="skip"')
     served = live_scenes[0] | {f"{LIVE}showing/do/on": running}
@@ -193,6 +196,7 @@ def test_second_click_of_a_double_click_skips_nothing(live_scenes: list[Response
         assert request.value.url.endswith("/back")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("viewport", ["laptop", "desktop"])
 def test_past_state_and_panels_can_be_read(failed_node: Responses, browser: Browser, viewport: str) -> None:
     with presented(browser, failed_node, f"{CLUSTER}?big=yes&level=overview", viewport) as (page, _):

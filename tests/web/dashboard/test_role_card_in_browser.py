@@ -110,6 +110,7 @@ def test_a_mouse_drags_or_selects_a_pod_and_sends_once(browser: Browser, cluster
         expect(page.locator("#by-hand-line")).to_be_hidden()
 
 
+@pytest.mark.soak
 def test_the_keyboard_alone_does_the_work_and_reads_a_refusal(browser: Browser, cluster: ClusterClient) -> None:
     def bind_b_first(route: Route) -> None:
         binding = {"metadata": {"name": "b"}, "target": {"kind": "Node", "name": "worker-2"}}
@@ -148,6 +149,7 @@ def test_the_keyboard_alone_does_the_work_and_reads_a_refusal(browser: Browser, 
         assert page.evaluate("Boolean(document.activeElement.closest('#by-hand, #by-hand-line'))")
 
 
+@pytest.mark.soak
 def test_a_finger_sees_the_request_before_it_sends_it(browser: Browser, cluster: ClusterClient) -> None:
     cluster.fault("take-over", "scheduler")
     with visiting(browser, cluster, viewport=PHONE, has_touch=True, is_mobile=True) as visit:
@@ -170,6 +172,7 @@ def test_a_finger_sees_the_request_before_it_sends_it(browser: Browser, cluster:
         assert [visit.node_of(name) for name in ("tapped", "dragged")] == ["worker-1", "worker-2"]
 
 
+@pytest.mark.soak
 def test_the_card_follows_the_tab_the_view_and_the_time(browser: Browser, cluster: ClusterClient) -> None:
     for target in ("scheduler", "controller/endpoint-slice"):
         cluster.fault("take-over", target)
@@ -202,6 +205,7 @@ def test_the_card_follows_the_tab_the_view_and_the_time(browser: Browser, cluste
         expect(visit.line).to_contain_text("Return to the present")
 
 
+@pytest.mark.soak
 def test_each_quick_click_creates_a_pod_but_none_hits_another_item(browser: Browser, cluster: ClusterClient) -> None:
     for target in ("controller/replicaset", "scheduler"):
         cluster.fault("take-over", target)
@@ -233,6 +237,7 @@ def test_each_quick_click_creates_a_pod_but_none_hits_another_item(browser: Brow
         assert visit.count("do/by-hand") == 4
 
 
+@pytest.mark.soak
 def test_a_response_leaves_the_line_with_its_step(browser: Browser, cluster: ClusterClient) -> None:
     cluster.fault("take-over", "scheduler")
     with visiting(browser, cluster) as visit:
@@ -242,6 +247,7 @@ def test_a_response_leaves_the_line_with_its_step(browser: Browser, cluster: Clu
         expect(visit.line).to_have_attribute("data-phase", "idle")
 
 
+@pytest.mark.soak
 def test_the_choices_that_you_unfold_come_into_sight(browser: Browser, empty_machine: Machine) -> None:
     cluster = empty_machine.create_cluster("wide", workers=8)
     cluster.fault("take-over", "scheduler")
@@ -252,6 +258,7 @@ def test_the_choices_that_you_unfold_come_into_sight(browser: Browser, empty_mac
     cluster.delete()
 
 
+@pytest.mark.soak
 def test_a_saved_picture_has_the_work(browser: Browser, cluster: ClusterClient) -> None:
     cluster.fault("take-over", "scheduler")
     with visiting(browser, cluster) as visit:

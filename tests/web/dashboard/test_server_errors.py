@@ -7,6 +7,7 @@ from playwright.sync_api import expect
 
 from core.lib.kube import unreadable
 from core.web.dashboard.feed.placeholders import placeholder
+from tests.support.soak import in_soak
 
 INTERNAL = "cluster-viz failed with an internal error"
 
@@ -21,11 +22,10 @@ def blank(browser):
 @pytest.mark.parametrize(
     ("request_path", "query", "place", "lost"),
     [
-        ("snapshot.json", "", ".veil:visible", "Connection lost"),
-        ("application.json", "?level=application", "#application", "not responding"),
-        ("inspect/node", "#node/worker-1", "#inspector", "not responding"),
+        pytest.param("snapshot.json", "", ".veil:visible", "Connection lost", id="snapshot"),
+        in_soak("application.json", "?level=application", "#application", "not responding", id="application"),
+        in_soak("inspect/node", "#node/worker-1", "#inspector", "not responding", id="panel"),
     ],
-    ids=["snapshot", "application", "panel"],
 )
 def test_a_server_error_is_no_lost_connection(machine, blank, request_path, query, place, lost):
     for fail, text in ((lambda route: route.fulfill(status=500), INTERNAL), (lambda route: route.abort(), lost)):

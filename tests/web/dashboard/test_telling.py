@@ -14,6 +14,7 @@ from typing import Any
 import pytest
 
 from core.lib.kube.errors import ApiError
+from tests.support.soak import sweep
 from tests.support.web.dashboard.recorder import EVERY, Recorder, UnpolledRecorder
 from tests.support.world import World
 
@@ -95,7 +96,7 @@ def test_effects_follow_their_causes_and_the_picture_ends_true(scene: Any, rewri
     check(recorder)
 
 
-@pytest.mark.parametrize("speed", [1.0, 60.0])
+@pytest.mark.parametrize("speed", sweep([1.0, 60.0], checked=[60.0]))
 def test_two_leaders_killed_one_after_the_other_end_in_the_true_picture(speed: float) -> None:
     recorders = []
     for gap in GAPS:

@@ -3,6 +3,7 @@
 import re
 import shutil
 
+import pytest
 from playwright.sync_api import Locator, Page, Route, expect
 
 from tests.support.axe import violations
@@ -76,6 +77,7 @@ def press(page: Page, keys: str) -> None:
         (page.keyboard.press if index % 2 else page.keyboard.type)(piece)
 
 
+@pytest.mark.soak
 def test_the_keys_of_vim_nano_and_less(page: Page) -> None:
     screen, editor = page.locator("#shell .screen:visible .xterm-rows"), page.locator("#file-editor")
 
@@ -111,6 +113,7 @@ def test_the_keys_of_vim_nano_and_less(page: Page) -> None:
     expect(page.locator("#diagram")).to_be_visible()
 
 
+@pytest.mark.soak
 def test_the_terminal_shows_the_output_of_a_command_from_a_button(page: Page) -> None:
     screen = page.locator("#shell .screen:visible .xterm-rows")
     page.evaluate(RUN, "seq 100 | sed s/^/first-/")

@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from bench.manifests import deployment
@@ -10,6 +11,7 @@ from tests.support.web.dashboard.menus import action, from_menu, revealed
 from tests.support.web.dashboard.staging import keep_event_log_open
 
 
+@pytest.mark.soak
 def test_reset_undoes_a_fault_and_another_ending_stands_beside_the_first(page: Page) -> None:
     page.locator('#picture [data-inspect="scheduler/"]').first.click()
     page.locator("#inspector").get_by_role("button", name="Kill", exact=True).click()
@@ -24,6 +26,7 @@ def test_reset_undoes_a_fault_and_another_ending_stands_beside_the_first(page: P
         expect(stage.locator("#picture .member.leader")).to_have_count(1)
 
 
+@pytest.mark.soak
 def test_scheduler_decides_again_in_thought_and_the_cluster_stays_as_it_is(page: Page) -> None:
     page.locator('#picture [data-inspect="scheduler/"]').first.click()
     panel = page.locator("#inspector")
@@ -40,7 +43,8 @@ def test_scheduler_decides_again_in_thought_and_the_cluster_stays_as_it_is(page:
     expect(panel.locator(".why")).to_contain_text(f"Why {chosen}?")
 
 
-def test_clock_is_paused_and_stepped_by_keys(page: Page) -> None:
+def test_clock_is_paused_and_stepped_by_keys(open_page: Page) -> None:
+    page = open_page
     page.keyboard.press("Space")
     expect(page.locator("#timeline")).to_contain_text("PAUSED")
     page.keyboard.press(".")
@@ -50,7 +54,8 @@ def test_clock_is_paused_and_stepped_by_keys(page: Page) -> None:
     expect(page.locator("#timeline")).to_contain_text("LIVE")
 
 
-def test_a_write_is_followed_and_plays_on_the_diagram(machine: Machine, page: Page) -> None:
+def test_a_write_is_followed_and_plays_on_the_diagram(machine: Machine, open_page: Page) -> None:
+    page = open_page
     demo, path = machine.cluster("demo"), "/apis/apps/v1/namespaces/default/deployments"
     demo.post(path, deployment(1, "followed")).raise_for_status()
     keep_event_log_open(page)
@@ -71,7 +76,8 @@ def test_a_write_is_followed_and_plays_on_the_diagram(machine: Machine, page: Pa
     demo.session.delete(f"{demo.url}{path}/followed", timeout=30).raise_for_status()
 
 
-def test_a_packet_walks_beside_the_rules_that_it_meets(page: Page) -> None:
+def test_a_packet_walks_beside_the_rules_that_it_meets(open_page: Page) -> None:
+    page = open_page
     page.locator('#picture [data-inspect="service/default/web"]').click()
     expect(page.locator(".chains li")).to_have_count(5)  # the Service's chain, and its four endpoints
     page.get_by_role("button", name="Send a packet").click()
@@ -97,6 +103,7 @@ CATCH_UP = """async () => {
 }"""
 
 
+@pytest.mark.soak
 def test_picture_that_is_behind_says_so_and_catches_up(machine: Machine, page: Page) -> None:
     demo, path = machine.cluster("demo"), "/apis/apps/v1/namespaces/default/deployments"
     demo.post(path, deployment(3, "late")).raise_for_status()
@@ -107,7 +114,8 @@ def test_picture_that_is_behind_says_so_and_catches_up(machine: Machine, page: P
     demo.session.delete(f"{demo.url}{path}/late", timeout=30).raise_for_status()
 
 
-def test_speed_is_set_by_a_click(page: Page) -> None:
+def test_speed_is_set_by_a_click(open_page: Page) -> None:
+    page = open_page
     revealed(page.locator('#speeds [data-speed="10"]')).click()
     expect(page.locator('#speeds [data-speed="10"]')).to_have_attribute("aria-pressed", "true")
     revealed(page.locator('#speeds [data-speed="1"]')).click()
@@ -148,6 +156,7 @@ def test_who_drags_back_sees_the_old_leader_and_finds_the_present_again(machine:
     expect(page.locator("body")).to_have_attribute("data-was", "true")
 
 
+@pytest.mark.soak
 def test_leader_is_killed_after_a_look_ahead_and_fact_stands_beside_prediction(page: Page) -> None:
     page.locator("#picture .member.leader").click()
     panel = page.locator("#inspector")
@@ -166,6 +175,7 @@ def test_leader_is_killed_after_a_look_ahead_and_fact_stands_beside_prediction(p
     expect(page.locator("#quorum")).to_have_attribute("title", re.compile("^3 of 3 running"))
 
 
+@pytest.mark.soak
 def test_another_language_shows_the_same_moment_and_panel(page: Page) -> None:
     expect(page.locator("#timeline .marks > span").first).to_be_visible()
     with page.expect_request(re.compile(r"snapshot\.json\?at=")) as present:  # its response names the previous change

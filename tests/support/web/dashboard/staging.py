@@ -14,8 +14,8 @@ OPEN_LOG_AND_TIMELINE = """
 
 
 @contextmanager
-def stage(machine: Machine, browser: Browser) -> Iterator[tuple[Page, list[str]]]:
-    """The demo's stage in a browser with the timeline and the detailed event log, and what the browser complains of."""
+def watched_page(browser: Browser) -> Iterator[tuple[Page, list[str]]]:
+    """A blank page that opens the timeline and the detailed event log, and the errors that the browser reports."""
     page = browser.new_page(viewport={"width": 1440, "height": 900})
     page.add_init_script(OPEN_LOG_AND_TIMELINE)
     problems: list[str] = []
@@ -23,12 +23,19 @@ def stage(machine: Machine, browser: Browser) -> Iterator[tuple[Page, list[str]]
     page.on(
         "console", lambda message: message.type == "error" and problems.append(f"{message.text} {message.location}")
     )
-    page.goto(f"http://127.0.0.1:{machine.port}/clusters/demo/")
-    expect(page.locator("body")).to_have_attribute("data-link", "live")
     try:
         yield page, problems
     finally:
         page.close()
+
+
+@contextmanager
+def stage(machine: Machine, browser: Browser) -> Iterator[tuple[Page, list[str]]]:
+    """The demo's dashboard in a `watched_page`."""
+    with watched_page(browser) as (page, problems):
+        page.goto(f"http://127.0.0.1:{machine.port}/clusters/demo/")
+        expect(page.locator("body")).to_have_attribute("data-link", "live")
+        yield page, problems
 
 
 @contextmanager

@@ -55,6 +55,7 @@ def test_each_stage_of_a_failure_is_announced_once():
         ]
 
 
+@pytest.mark.soak
 def test_a_failure_is_announced_only_after_a_prediction():
     healthy, failed = recorded((3, "kill node/worker-2"))
     with opened(healthy) as dashboard:
@@ -67,6 +68,7 @@ def test_a_failure_is_announced_only_after_a_prediction():
         announced.wait_for("Requests to default/web fail.")
 
 
+@pytest.mark.soak
 def test_character_shortcuts_can_be_turned_off():
     with opened(recorded()[0]) as dashboard:
         page = dashboard.page
@@ -92,6 +94,7 @@ def test_character_shortcuts_can_be_turned_off():
         expect(page.locator("body")).to_have_attribute("data-big", "true")
 
 
+@pytest.mark.soak
 def test_the_focus_stays_near_a_control_that_disappears():
     healthy, failed, drained = recorded((3, "kill node/worker-2"), (400,))
     with opened(healthy | failed) as dashboard:
@@ -113,6 +116,7 @@ def pod_names(state: Responses) -> set[str]:
     return set(re.findall(r"(?:web|api)-\w+-\w{5}\b", snapshot.decode()))
 
 
+@pytest.mark.soak
 def test_a_name_does_not_repeat_its_text():
     healthy, failed = recorded((60, "kill node/worker-2"))
     with opened(healthy | failed) as dashboard:
@@ -121,6 +125,7 @@ def test_a_name_does_not_repeat_its_text():
     assert [name for name in names if re.search(r"(?<![\w/-])(\w[\w ]+)\b.*, \1(,|$)", name)] == []
 
 
+@pytest.mark.soak
 def test_a_failed_node_is_in_sight_at_double_zoom():
     healthy, failed, later = recorded((3, "kill node/worker-2"), (60,))
     with opened(healthy, DOUBLE_ZOOM) as dashboard:

@@ -9,6 +9,7 @@ from tests.support.axe import LABEL_IN_NAME, violations
 from tests.support.machine import Machine
 from tests.support.manual_pictures.teaching import class_console, drill, post, run_command
 from tests.support.web.dashboard.announcements import Announcements
+from tests.support.web.dashboard.live_demo import create_demo
 from tests.support.web.dashboard.scenes import activities
 
 pytestmark = pytest.mark.system
@@ -38,7 +39,7 @@ def page(empty_machine: Machine, browser: Browser) -> Iterator[Page]:
 
 @pytest.fixture
 def cluster_url(empty_machine: Machine, page: Page) -> str:
-    empty_machine.manage("demo")
+    create_demo(empty_machine)
     return "/clusters/demo/"
 
 
@@ -51,6 +52,7 @@ def findings(page: Page) -> list[str]:
     return found
 
 
+@pytest.mark.soak
 def test_axe_finds_nothing_on_the_first_pages_and_in_each_view(page: Page, empty_machine: Machine, cluster_url: str):
     found = []
     for path in ("/", "/learn/"):
@@ -69,6 +71,7 @@ def test_axe_finds_nothing_on_the_first_pages_and_in_each_view(page: Page, empty
     assert not found, "\n".join(found)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("start", [activities.first_lab, drill, activities.demo, class_console])
 def test_axe_finds_nothing_in_an_activity(page: Page, start):
     start(page)
@@ -76,6 +79,7 @@ def test_axe_finds_nothing_in_an_activity(page: Page, start):
     assert not found, "\n".join(found)
 
 
+@pytest.mark.soak
 def test_each_caption_of_a_demo_is_announced_once(page: Page):
     announced = Announcements(page)
     activities.demo(page)
@@ -111,6 +115,7 @@ def test_the_text_view_keeps_the_focus(page: Page, cluster_url: str):
     assert page.evaluate("window.hasBlurred") is None
 
 
+@pytest.mark.soak
 def test_the_text_view_announces_only_what_is_new(page: Page, empty_machine: Machine, cluster_url: str):
     page.goto(f"{cluster_url}text/")
     log = page.get_by_role("list", name="Event log")
@@ -123,6 +128,7 @@ def test_the_text_view_announces_only_what_is_new(page: Page, empty_machine: Mac
     assert announced.count("The machine worker-2 is stopped.") == 1
 
 
+@pytest.mark.soak
 def test_escape_returns_from_the_terminal_to_the_lesson(page: Page):
     url = post(page, "/labs/basics-pods/")
     post(page, f"{url}do/on")
@@ -136,6 +142,7 @@ def test_escape_returns_from_the_terminal_to_the_lesson(page: Page):
     expect(page.get_by_role("button", name="Continue")).to_be_focused()
 
 
+@pytest.mark.soak
 def test_a_panel_keeps_the_focus_after_an_action(page: Page, cluster_url: str):
     page.goto(f"{cluster_url}#node/worker-2")
     panel = page.locator("#inspector")

@@ -80,6 +80,7 @@ def view():
         yield view
 
 
+@pytest.mark.soak
 def test_the_keys_reach_every_control_and_close_the_menu(view):
     view.tab_to("#menu > summary")
     view.press("Enter", "Tab")
@@ -110,6 +111,7 @@ def test_a_row_keeps_the_focus_and_gets_it_back_from_the_editor(view):
     expect(view.focused).to_have_attribute("data-inspect", SERVICE)
 
 
+@pytest.mark.soak
 def test_a_line_keeps_the_focus_and_the_tab_stop(view):
     view.show("traffic")
     line = view.page.locator(".app-line.hit")
@@ -126,6 +128,7 @@ def test_a_line_keeps_the_focus_and_the_tab_stop(view):
     expect(line).to_be_focused()
 
 
+@pytest.mark.soak
 def test_escape_returns_to_the_view_also_if_the_card_is_gone(view):
     card = view.page.locator(f'[data-card="{SERVICE}"]')
     card.locator(".app-toggle").press("Space")
@@ -141,6 +144,7 @@ def test_escape_returns_to_the_view_also_if_the_card_is_gone(view):
     expect(view.page.locator("#application .hit:focus")).to_have_count(1)
 
 
+@pytest.mark.soak
 def test_each_shape_of_a_stack_opens_its_own_panel(view):
     card = next(card for card in view.documents["all"]["cards"] if card["pods"])
     card["pods"].append(card["pods"][0] | {"subject": POLICY, "title": "second"})

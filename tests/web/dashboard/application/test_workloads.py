@@ -107,6 +107,7 @@ def test_every_problem_has_a_card() -> None:
     assert sorted(card.name for card in cards) == sorted([*NAMES, "tier2", "site", "report", "single"])
 
 
+@pytest.mark.soak
 @pytest.mark.system
 def test_the_view_opens_far_and_then_follows_the_user() -> None:
     world, path, requested = nine_tiers(), "/clusters/demo/application.json", []

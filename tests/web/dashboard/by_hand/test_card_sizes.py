@@ -76,6 +76,7 @@ def showing(cards: Iterable[str], sizes: Sequence[tuple[int, int]]) -> Iterator[
         yield page
 
 
+@pytest.mark.soak
 def test_no_control_is_cut_off_and_each_tab_has_its_name(client: Client) -> None:
     with showing(cards(client), BOXES) as page:
         assert page.evaluate(CUT_OFF) == []

@@ -5,6 +5,7 @@ from playwright.sync_api import Page, expect
 
 from tests.support.axe import violations
 from tests.support.chromium import chromium
+from tests.support.soak import in_soak
 from tests.support.web.dashboard.geometry import VIEWPORTS
 from tests.support.web.dashboard.menus import from_menu
 from tests.support.web.dashboard.panes import CONTROLS
@@ -23,6 +24,7 @@ def entries(page: Page) -> list[str]:
     return [text.strip() for text in shown.all_text_contents()]
 
 
+@pytest.mark.soak
 def test_menu_shows_at_most_15_entries_and_the_rest_on_request():
     responses = responses_of(clusters.with_game_day(clusters.two_tiers()), "", "lab/")
     with chromium(level="") as browser:
@@ -43,40 +45,40 @@ def test_menu_shows_at_most_15_entries_and_the_rest_on_request():
                 expect(from_menu(page, "Application")).to_be_in_viewport(ratio=1)
 
 
-def test_reset_appears_after_a_fault_and_asks_first():
+@pytest.mark.parametrize("window", [pytest.param(SMALL_LAPTOP, id="laptop"), in_soak(VIEWPORTS["phone"], id="phone")])
+def test_reset_appears_after_a_fault_and_asks_first(window):
     world = clusters.two_tiers()
     healthy = responses_of(world, "")
     failed = responses_of(clusters.after(world, 15, "kill node/worker-2"))
     resets = []
-    with chromium(level="") as browser:
-        for window in (SMALL_LAPTOP, VIEWPORTS["phone"]):
-            with dashboard_of(browser, healthy, viewport=window) as dashboard:
-                page = dashboard.page
-                page.route("**/do/reset", lambda route: resets.append(route))
-                offer = page.locator("#outlook").get_by_role("button", name="Reset")
-                expect(offer).to_be_hidden()
-                diagram = page.locator("#stage").bounding_box()
-                dashboard.show(failed)
-                expect(offer).to_be_in_viewport(ratio=1)
-                assert page.locator("#stage").bounding_box() == diagram
+    with chromium(level="") as browser, dashboard_of(browser, healthy, viewport=window) as dashboard:
+        page = dashboard.page
+        page.route("**/do/reset", lambda route: resets.append(route))
+        offer = page.locator("#outlook").get_by_role("button", name="Reset")
+        expect(offer).to_be_hidden()
+        diagram = page.locator("#stage").bounding_box()
+        dashboard.show(failed)
+        expect(offer).to_be_in_viewport(ratio=1)
+        assert page.locator("#stage").bounding_box() == diagram
 
-                offer.dblclick()
-                page.keyboard.press("Escape")
-                offer.press("Enter")
-                page.keyboard.press("Enter")
-                expect(offer).to_be_focused()
-                assert resets == []
-                offer.tap()
-                assert violations(page, "#reset-dialog") == []
-                with page.expect_request("**/do/reset"):
-                    page.get_by_role("dialog").get_by_role("button", name="Reset").tap()
-                expect(page.get_by_role("dialog")).to_be_hidden()
-                dashboard.show(healthy)
-                expect(offer).to_be_hidden()
-                expect(page.locator("#menu > summary")).to_be_focused()
-                resets.pop().fulfill(status=204)
+        offer.dblclick()
+        page.keyboard.press("Escape")
+        offer.press("Enter")
+        page.keyboard.press("Enter")
+        expect(offer).to_be_focused()
+        assert resets == []
+        offer.tap()
+        assert violations(page, "#reset-dialog") == []
+        with page.expect_request("**/do/reset"):
+            page.get_by_role("dialog").get_by_role("button", name="Reset").tap()
+        expect(page.get_by_role("dialog")).to_be_hidden()
+        dashboard.show(healthy)
+        expect(offer).to_be_hidden()
+        expect(page.locator("#menu > summary")).to_be_focused()
+        resets.pop().fulfill(status=204)
 
 
+@pytest.mark.soak
 def test_menu_closes_when_tab_leaves_it():
     responses = responses_of(clusters.two_tiers(), "")
     with chromium(level="") as browser, dashboard_of(browser, responses) as dashboard:
@@ -88,6 +90,7 @@ def test_menu_closes_when_tab_leaves_it():
         expect(sheet).to_be_hidden()
 
 
+@pytest.mark.soak
 def test_an_incident_links_to_its_impact_report_beside_reset():
     world = clusters.after(clusters.two_tiers(), 15, "kill node/worker-2")
     responses = responses_of(world, "")

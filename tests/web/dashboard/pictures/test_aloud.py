@@ -23,6 +23,7 @@ from core.web.dashboard.inspect.registry import PANELS
 from tests.support.axe import violations
 from tests.support.lib.language.english import english_in
 from tests.support.machine import ROOT, Machine, eventually
+from tests.support.soak import sweep
 from tests.support.web.dashboard.menus import revealed
 from tests.support.web.dashboard.pictures.states import Story, at_rest, eventful
 from tests.support.web.reports.samples import MANIFEST
@@ -203,6 +204,7 @@ def test_no_panel_and_no_page_is_forgotten() -> None:
     assert SUBJECTS.keys() == PANELS.keys()
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("look", "kinds"), [("laptop", list(SUBJECTS)[::2]), ("phone", list(SUBJECTS)[1::2])])
 def test_panels(visit: Visit, look: str, kinds: list[str]) -> None:
     one = visit(look)
@@ -221,7 +223,7 @@ def test_panels(visit: Visit, look: str, kinds: list[str]) -> None:
         one.judge(kind, "#inspector")
 
 
-@pytest.mark.parametrize("look", LOOKS)
+@pytest.mark.parametrize("look", sweep(LOOKS, checked=["laptop"]))
 def test_pages_that_have_an_address(visit: Visit, look: str) -> None:
     one = visit(look)
     for template, (address, dealt) in PAGES.items():
@@ -232,6 +234,7 @@ def test_pages_that_have_an_address(visit: Visit, look: str) -> None:
             one.judge(template)
 
 
+@pytest.mark.soak
 def test_a_recording(visit: Visit, tmp_path: Path) -> None:
     one = visit("laptop")
     one.page.goto(f"{STAGE}record/")
@@ -244,6 +247,7 @@ def test_a_recording(visit: Visit, tmp_path: Path) -> None:
     one.judge("recording/player.html")
 
 
+@pytest.mark.soak
 def test_the_challenge(visit: Visit) -> None:
     one = visit("laptop")
     one.page.goto("challenge/")
@@ -283,6 +287,7 @@ def test_a_resilience_report(visit: Visit, tmp_path: Path) -> None:
     one.judge("resilience/document.html")
 
 
+@pytest.mark.soak
 def test_mishaps(visit: Visit) -> None:
     one = visit("screen")
     pages = {template: render_to_string(template, {"exception": "not so", "message": "not so"}) for template in MISHAPS}
@@ -295,6 +300,7 @@ def test_mishaps(visit: Visit) -> None:
         one.judge(template)
 
 
+@pytest.mark.soak
 def test_what_opens_over_the_stage(visit: Visit) -> None:
     one = visit("laptop")
     one.enter()
@@ -324,6 +330,7 @@ def test_what_opens_over_the_stage(visit: Visit) -> None:
     one.judge("the terminal", "#shell")
 
 
+@pytest.mark.soak
 def test_stage_mode_and_a_server_that_is_lost(visit: Visit) -> None:
     one = visit("screen")
     lines: list[WebSocketRoute] = []
@@ -342,6 +349,7 @@ def test_stage_mode_and_a_server_that_is_lost(visit: Visit) -> None:
     one.judge("gone")
 
 
+@pytest.mark.soak
 def test_a_bill_and_a_link(visit: Visit) -> None:
     one = visit("phone")
     one.enter()
@@ -363,6 +371,7 @@ def test_a_bill_and_a_link(visit: Visit) -> None:
     one.judge("classroom/no-embedded-link.html")
 
 
+@pytest.mark.soak
 def test_two_endings_home_and_a_script(visit: Visit) -> None:
     one = visit("laptop")
     one.enter(f"{STAGE}?at=118")
@@ -381,6 +390,7 @@ def test_two_endings_home_and_a_script(visit: Visit) -> None:
     one.judge("labs/showing.html")
 
 
+@pytest.mark.soak
 def test_the_console_of_a_live_drill(visit: Visit) -> None:
     teacher, student = visit("laptop"), visit("phone")
     teacher.page.goto("live-drills/new")
@@ -411,6 +421,7 @@ def test_the_console_of_a_live_drill(visit: Visit) -> None:
     student.judge("a team's page")
 
 
+@pytest.mark.soak
 def test_the_debrief_of_a_live_drill(visit: Visit, tmp_path: Path) -> None:
     teacher, student, room = visit("laptop"), visit("phone"), visit("screen")
     teacher.page.goto("live-drills/new")
@@ -454,6 +465,7 @@ def test_the_debrief_of_a_live_drill(visit: Visit, tmp_path: Path) -> None:
     teacher.judge("classroom/drill-results.html")
 
 
+@pytest.mark.soak
 def test_a_class(visit: Visit) -> None:
     teacher, student = visit("laptop"), visit("phone")
     teacher.page.goto("class/")
@@ -564,6 +576,7 @@ def test_a_class(visit: Visit) -> None:
     student.judge("dashboard/closed-book.html")
 
 
+@pytest.mark.soak
 def test_the_pages_of_a_campus_login(visit: Visit, monkeypatch: pytest.MonkeyPatch) -> None:
     """Only a provider leads to them, so they are rendered here."""
     one = visit("screen")
@@ -578,6 +591,7 @@ def test_the_pages_of_a_campus_login(visit: Visit, monkeypatch: pytest.MonkeyPat
         one.judge(template)
 
 
+@pytest.mark.soak
 def test_staff_of_an_upload(visit: Visit, album_machine: Machine) -> None:
     teacher, folder = visit("phone"), album_machine.data / "labs" / "staffed"
     folder.mkdir(parents=True)
@@ -589,6 +603,7 @@ def test_staff_of_an_upload(visit: Visit, album_machine: Machine) -> None:
     teacher.judge("labs/staff.html")
 
 
+@pytest.mark.soak
 def test_the_notice_of_changed_totals(visit: Visit, album_machine: Machine) -> None:
     teacher = visit("laptop")
     teacher.page.goto("class/")
@@ -602,6 +617,7 @@ def test_the_notice_of_changed_totals(visit: Visit, album_machine: Machine) -> N
     teacher.judge("the notice of changed totals")
 
 
+@pytest.mark.soak
 def test_waiting_in_line(visit: Visit, album_machine: Machine) -> None:
     teacher, late = visit("laptop"), visit("phone")
     teacher.page.goto("class/")
@@ -637,6 +653,7 @@ def overloaded(machine: Machine) -> Iterator[None]:
             database.execute("DELETE FROM core_serverload")
 
 
+@pytest.mark.soak
 def test_an_exam_a_debrief_and_a_game_day(visit: Visit) -> None:
     one, phone = visit("laptop"), visit("phone")
     one.page.goto("exams/ckad-short/?seed=1")

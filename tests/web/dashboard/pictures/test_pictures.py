@@ -1,7 +1,8 @@
 """Twenty states of the pages. Each is checked in the DOM, against a stored screenshot, and by axe-core.
 
 Screenshots are stored at a third of their size, so the antialiasing of another browser version does not matter.
-`pytest tests/web/dashboard/pictures --rewrite` stores those that differ: look at each before you commit it.
+`pytest tests/web/dashboard/pictures/test_pictures.py -m "" --rewrite` stores those that differ.
+Look at each before you commit it.
 """
 
 import base64
@@ -14,18 +15,23 @@ import pytest
 from playwright.sync_api import Browser, BrowserContext, Page, expect
 
 from tests.support.axe import violations
+from tests.support.soak import sweep
 from tests.support.web.dashboard.pictures.states import SIZES, STATES, Story, slug
 
 KNOWN = Path(__file__).parent / "known"
 SCALE = 3
 TOLERANCE = 0.002  # the share of pixels that may differ: a few words
 ATTEMPTS = 8  # the diagram is redrawn up to four times a second until it has settled
+CHECKED = ["a node"]  # it has the diagram, a failure and a panel
 COMPARE = (Path(__file__).parent / "compare.js").read_text()
 
 
 @pytest.fixture(scope="module")
-def stories() -> dict[str, Story]:
-    return {name: state.story for name, state in STATES.items()}
+def stories(request: pytest.FixtureRequest) -> dict[str, Story]:
+    """Only those of the selected states. Each has the name of its first state, because the page shows that name."""
+    cases = [item.callspec.params for item in request.session.items if item.originalname == "test_state_is_shown"]
+    needed = {STATES[case["name"]].story for case in cases}
+    return {name: state.story for name, state in STATES.items() if state.story in needed}
 
 
 @pytest.fixture(scope="module")
@@ -64,7 +70,7 @@ def screenshot(page: Page) -> str:
     return "data:image/png;base64," + page.context.new_cdp_session(page).send("Page.captureScreenshot", options)["data"]
 
 
-@pytest.mark.parametrize("name", STATES)
+@pytest.mark.parametrize("name", sweep(STATES, CHECKED))
 def test_state_is_shown(
     name: str,
     album: str,
@@ -100,6 +106,7 @@ def test_state_is_shown(
     assert not problems, "\n".join(problems)
 
 
+@pytest.mark.soak
 def test_no_state_can_pass_for_another(canvas: Page) -> None:
     """Twice the tolerance, because a page that lies between two screenshots would otherwise match both."""
     distances = {
@@ -111,6 +118,7 @@ def test_no_state_can_pass_for_another(canvas: Page) -> None:
     assert {pair: distance for pair, distance in distances.items() if distance <= 2 * TOLERANCE} == {}
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("size", SIZES)
 def test_blank_page_passes_for_no_state(size: str, album: str, context: BrowserContext, canvas: Page) -> None:
     with new_page(context, size, album) as page:

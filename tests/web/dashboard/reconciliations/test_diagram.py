@@ -14,6 +14,8 @@ from tests.support.web.dashboard.geometry import crossed_labels, cut_off_labels,
 from tests.support.web.dashboard.reconciliations import Stepped, opened, record
 from tests.support.web.dashboard.scenes.sheet import REDRAWN, WINDOWS
 
+pytestmark = pytest.mark.soak
+
 DRAWING = "[data-region=reconciliation]"
 
 

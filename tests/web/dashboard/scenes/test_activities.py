@@ -12,6 +12,8 @@ from tests.support.teaching.labs.column import go_on
 from tests.support.web.dashboard.panes import expect_panes, visible_controls
 from tests.support.web.dashboard.scenes.activities import SMALL_LAPTOP, started
 
+pytestmark = pytest.mark.soak
+
 
 def expect_controls(page: Page, most: int) -> None:
     controls = visible_controls(page)

@@ -39,6 +39,7 @@ def dashboard():
         yield page, feed, responses
 
 
+@pytest.mark.soak
 def test_a_notice_is_quiet_moves_nothing_and_leads_to_its_panel(dashboard):
     page, feed, responses = dashboard
     mark = page.get_by_role("button", name="PersistentVolumeClaim default/data has a notice")
@@ -112,6 +113,7 @@ def test_a_search_outlasts_refreshes_and_other_panels_until_its_fix_is_applied(d
     expect(panel.locator("h2")).to_be_focused()
 
 
+@pytest.mark.soak
 def test_a_result_stays_on_the_screen_after_a_write_but_does_not_return(dashboard):
     page, _, _ = dashboard
     result = page.locator("#inspector .fix-result")

@@ -52,6 +52,7 @@ def dashboard_of(responses, *, has_animations=False):
         yield page, feed, run
 
 
+@pytest.mark.soak
 def test_an_incident_replaces_the_log_and_the_timeline_starts_closed():
     responses = responses_of(clusters.lost_node(), "", "inspect/node/worker-1")
     report = json.loads(responses[REPORT])
@@ -125,6 +126,7 @@ def test_the_diagram_moves_only_while_the_clock_runs_and_the_tab_is_visible():
         assert notice["y"] + notice["height"] <= page.locator("#drawing").bounding_box()["y"]
 
 
+@pytest.mark.soak
 def test_the_legend_has_every_state_of_a_pod_and_every_mark():
     styles = (settings.BASE_DIR / "static/css/marks.css").read_text()
     states = {*re.findall(r'\[data-pod-state="\w+"]', styles), "[data-pod-state=unready]", ".is-old"}

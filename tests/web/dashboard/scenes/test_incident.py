@@ -17,7 +17,7 @@ from tests.support.web.dashboard.scenes import clusters
 from tests.support.web.dashboard.scenes.activities import SMALL_LAPTOP
 from tests.support.web.dashboard.scenes.sheet import FROZEN_TIME
 
-pytestmark = [pytest.mark.system, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.soak, pytest.mark.system, pytest.mark.django_db(transaction=True)]
 REPORT = "/clusters/test/outlook.json"
 
 

@@ -31,6 +31,7 @@ def page_of(world, level):
         yield page
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("target", "name"), [("node/worker-2", "worker-2"), ("scheduler", "scheduler")])
 def test_the_application_view_names_a_broken_node_or_component(target, name):
     with page_of(clusters.after(clusters.two_tiers(), 5, f"kill {target}"), "traffic") as page:
@@ -46,6 +47,7 @@ def test_an_open_part_hides_its_marks_during_a_question():
         expect(marks).to_have_count(0)
 
 
+@pytest.mark.soak
 def test_the_name_of_a_pod_keeps_its_distance_from_the_suffix():
     world = clusters.two_tiers()
     clusters.deploy(world, "little-filter", 1)
@@ -55,6 +57,7 @@ def test_the_name_of_a_pod_keeps_its_distance_from_the_suffix():
         assert gap == pytest.approx(4, abs=1)
 
 
+@pytest.mark.soak
 def test_a_highlight_passes_behind_a_badge_and_a_port():
     with page_of(clusters.lost_node(), "traffic") as page:
         page.wait_for_selector(".app-incident")
@@ -64,6 +67,7 @@ def test_a_highlight_passes_behind_a_badge_and_a_port():
         assert [page.locator(each).first.evaluate(IS_COVERED) for each in selectors] == [True, False, False]
 
 
+@pytest.mark.soak
 def test_the_highlight_of_a_pod_keeps_clear_of_the_text_above_it():
     with page_of(clusters.two_tiers(), "components") as page:
         page.evaluate(HIGHLIGHT, "pod/default/web-*")

@@ -60,6 +60,7 @@ def filled_after(page: Page, milliseconds: int) -> float:
     return page.evaluate(FIRST_LAYER)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("is_paused", "motion"), [(False, "no-preference"), (True, "no-preference"), (False, "reduce")]
 )
@@ -74,11 +75,13 @@ def test_pull_follows_the_clusters_clock(recorded: Responses, browser: Browser, 
     assert last == (first if is_paused else 1)
 
 
+@pytest.mark.soak
 def test_the_pause_after_a_changed_node_is_a_quarter_longer(recorded: Responses, browser: Browser) -> None:
     with opened(browser, SCENE, recorded) as page:
         assert page.evaluate(NEXT_PAUSE) == 875
 
 
+@pytest.mark.soak
 def test_node_fits_and_offers_buttons_selection_and_highlights(recorded: Responses, browser: Browser) -> None:
     with opened(browser, SCENE, recorded) as page:
         resize(page, "low")
@@ -109,6 +112,7 @@ def test_prediction_hides_the_containers_and_rules(recorded: Responses, browser:
             expect(fact).to_be_hidden()
 
 
+@pytest.mark.soak
 def test_a_lab_can_omit_the_details_of_containers(recorded: Responses, browser: Browser) -> None:
     with opened(browser, SCENE, recorded) as page:
         details = page.locator("#part :is(.node-limits, .writable-layer, .node-sandbox[data-exists] > p span)")

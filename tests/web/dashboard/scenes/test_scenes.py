@@ -2,34 +2,35 @@
 
 import json
 from collections.abc import Iterator
-from typing import Any
+from contextlib import contextmanager
+from functools import cache
 
 import pytest
-from django.core.management import call_command
-from playwright.sync_api import Browser, Page, expect
+from playwright.sync_api import Page, expect
 
 from tests.support.axe import violations
 from tests.support.chromium import chromium
+from tests.support.soak import sweep
 from tests.support.web.dashboard.geometry import crossed_labels, cut_off_labels, out_of_sight
 from tests.support.web.dashboard.recorded_site import Responses
 from tests.support.web.dashboard.scenes.clusters import LONGEST_NAME
 from tests.support.web.dashboard.scenes.sheet import SCENES, WINDOWS, opened, record, resize
 
-Recorded = dict[str, Responses]
+pytestmark = [pytest.mark.system, pytest.mark.django_db(transaction=True)]
+CHECKED = ["lost-node", "open-node"]  # the whole cluster, and an open part
 
 
-@pytest.fixture(scope="module")
-def recorded(django_db_setup: None, django_db_blocker: Any) -> Recorded:
-    with django_db_blocker.unblock():
-        call_command("migrate", verbosity=0)
-        return record(list(SCENES))
+@cache
+def recorded(name: str) -> Responses:
+    return record([name])[name]
 
 
-@pytest.fixture(scope="module")
-def browser(recorded: Recorded) -> Iterator[Browser]:
-    """It starts after the clusters were recorded, as that of a new visitor."""
-    with chromium(full_frame_rate=True, level="") as started:
-        yield started
+@contextmanager
+def showing(name: str) -> Iterator[Page]:
+    """Open a scene in the browser of a new visitor."""
+    responses = recorded(name)
+    with chromium(full_frame_rate=True, level="") as browser, opened(browser, SCENES[name], responses) as page:
+        yield page
 
 
 def failing_subjects(responses: Responses) -> list[str]:
@@ -53,11 +54,11 @@ def set_filter(page: Page, subjects: list[str] | None) -> None:
     page.evaluate("(detail) => document.dispatchEvent(new CustomEvent('cv:filter', {detail}))", {"subjects": subjects})
 
 
-@pytest.mark.parametrize("name", SCENES)
-def test_scene_shows_its_failure_and_can_be_read(recorded: Recorded, browser: Browser, name: str) -> None:
-    failing = failing_subjects(recorded[name])
+@pytest.mark.parametrize("name", sweep(SCENES, CHECKED))
+def test_scene_shows_its_failure_and_can_be_read(name: str) -> None:
+    failing = failing_subjects(recorded(name))
     assert failing
-    with opened(browser, SCENES[name], recorded[name]) as page:
+    with showing(name) as page:
         for size in WINDOWS:
             resize(page, size)
             for subject, text in SCENES[name].shows.items():
@@ -82,8 +83,9 @@ def expect_mechanism_in_a_low_window(page: Page, name: str) -> None:
     assert violations(page, "#stage") == []
 
 
-def test_parts_open_and_close_by_keyboard(recorded: Recorded, browser: Browser) -> None:
-    with opened(browser, SCENES["open-node"], recorded["open-node"]) as page:
+@pytest.mark.soak
+def test_parts_open_and_close_by_keyboard() -> None:
+    with showing("open-node") as page:
         page.keyboard.press("Escape")
         page.get_by_role("button", name="Expand etcd").press("Enter")
         expect(page.locator("#picture .lane")).to_have_count(3)
@@ -101,8 +103,9 @@ def test_parts_open_and_close_by_keyboard(recorded: Recorded, browser: Browser) 
         expect(page.locator("#part-close")).to_be_focused()
 
 
-def test_etcd_stays_closed_for_an_election_and_can_replay_it(recorded: Recorded, browser: Browser) -> None:
-    with opened(browser, SCENES["election"], recorded["election"]) as page:
+@pytest.mark.soak
+def test_etcd_stays_closed_for_an_election_and_can_replay_it() -> None:
+    with showing("election") as page:
         expect(page.locator("#picture .lane")).to_have_count(0)
         page.get_by_role("button", name="Expand etcd").click()
         page.get_by_role("button", name="Replay slowly").click()
@@ -110,8 +113,9 @@ def test_etcd_stays_closed_for_an_election_and_can_replay_it(recorded: Recorded,
         expect(page.locator('#replay [data-speed="0.25"]')).to_have_attribute("aria-pressed", "true")
 
 
-def test_folded_objects_appear_for_the_keyboard_a_filter_and_a_link(recorded: Recorded, browser: Browser) -> None:
-    with opened(browser, SCENES["many-objects"], recorded["many-objects"]) as page:
+@pytest.mark.soak
+def test_folded_objects_appear_for_the_keyboard_a_filter_and_a_link() -> None:
+    with showing("many-objects") as page:
         assert violations(page, "#drawing") == []
         group = page.locator('[data-folds="node/worker-1"]')
         subject = str(group.get_attribute("data-contains")).split()[0]
@@ -134,8 +138,8 @@ def test_folded_objects_appear_for_the_keyboard_a_filter_and_a_link(recorded: Re
         expect(page.locator(".wire.endpoint").first).to_be_attached()
 
 
-def test_pointing_at_a_node_offers_its_action_and_dims_nothing(recorded: Recorded, browser: Browser) -> None:
-    with opened(browser, SCENES["lost-node"], recorded["lost-node"]) as page:
+def test_pointing_at_a_node_offers_its_action_and_dims_nothing() -> None:
+    with showing("lost-node") as page:
         page.locator('#picture [data-inspect="node/worker-2"]').hover()
         expect(page.locator("#spotlight")).to_have_attribute("data-on", "true")
         expect(page.locator("#spotlight .veiled")).to_be_hidden()

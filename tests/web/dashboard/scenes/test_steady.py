@@ -9,6 +9,7 @@ from playwright.sync_api import Locator, Route, expect
 
 from tests.support.builders import make_pod
 from tests.support.chromium import chromium
+from tests.support.soak import in_soak
 from tests.support.web.dashboard.demo import working_world
 from tests.support.web.dashboard.geometry import VIEWPORTS, overlapping_panes
 from tests.support.web.dashboard.recorded_site import Responses, responses_of
@@ -66,20 +67,22 @@ def expect_steady_panels(dashboard: Dashboard, *subjects: str) -> None:
         dashboard.expect_places(before)
 
 
-def test_nothing_moves_on_the_dashboard():
+@pytest.mark.parametrize(
+    ("viewport", "press"),
+    [
+        pytest.param(SMALL_LAPTOP, Locator.click, id="mouse"),
+        in_soak(PROJECTOR, Locator.tap, id="touch"),
+        in_soak(VIEWPORTS["desktop"], lambda button: button.press("Enter"), id="keyboard"),
+    ],
+)
+def test_nothing_moves_on_the_dashboard(viewport, press):
     healthy, *states = states_of(clusters.two_tiers(), "")
-    inputs = [
-        (SMALL_LAPTOP, Locator.click),
-        (PROJECTOR, Locator.tap),
-        (VIEWPORTS["desktop"], lambda button: button.press("Enter")),
-    ]
-    with chromium(level="") as browser:
-        for viewport, press in inputs:
-            with dashboard_of(browser, healthy, viewport=viewport) as dashboard:
-                expect_steady_incident(dashboard, states, press)
-                expect_steady_panels(dashboard, "pod/", "node/worker-3", "component/kubelet/worker-1")
+    with chromium(level="") as browser, dashboard_of(browser, healthy, viewport=viewport) as dashboard:
+        expect_steady_incident(dashboard, states, press)
+        expect_steady_panels(dashboard, "pod/", "node/worker-3", "component/kubelet/worker-1")
 
 
+@pytest.mark.soak
 def test_nothing_moves_in_the_kubeadm_layout():
     world = clusters.kubeadm()
     healthy = responses_of(world, "")
@@ -90,6 +93,7 @@ def test_nothing_moves_in_the_kubeadm_layout():
         expect_steady_incident(dashboard, states, Locator.click)
 
 
+@pytest.mark.soak
 def test_an_incident_opens_no_part_under_the_pointer():
     responses = responses_of(clusters.slow_release(), "", "part?name=workload/default/storefront")
     report = {"t": "report", "report": json.loads(responses[f"{CLUSTER}outlook.json"])}
@@ -107,6 +111,7 @@ def test_an_incident_opens_no_part_under_the_pointer():
         expect(dashboard.page.locator("#part")).to_be_visible()
 
 
+@pytest.mark.soak
 def test_nothing_moves_in_a_lab():
     healthy, *states = states_of(clusters.with_game_day(clusters.two_tiers()), "lab/")
     with chromium(level="") as browser:
@@ -116,12 +121,14 @@ def test_nothing_moves_in_a_lab():
                 expect_steady_incident(dashboard, states, Locator.click)
 
 
+@pytest.mark.soak
 def test_a_panel_moves_nothing_in_the_application_view():
     healthy = responses_of(working_world("test"), "", "application.json")
     with chromium(level="") as browser, dashboard_of(browser, healthy, "?level=application") as dashboard:
         expect_steady_panels(dashboard, "service/default/web")
 
 
+@pytest.mark.soak
 def test_without_a_column_the_drawing_waits_until_the_pointer_leaves():
     world = clusters.two_tiers()
     healthy = responses_of(world, "")
@@ -171,6 +178,7 @@ def test_a_second_press_undoes_the_first_before_the_feed_confirms_it():
             dashboard.places()
 
 
+@pytest.mark.soak
 def test_nothing_moves_while_the_work_of_a_role_changes():
     world, card = clusters.after(clusters.two_tiers(), 2, "take-over scheduler"), "part?name=by-hand/scheduler"
     for name in ("b", "c"):
