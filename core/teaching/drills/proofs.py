@@ -56,7 +56,7 @@ def prove(folder: Path, seed: int) -> Iterator[Note]:
         if lab.drill is None:
             raise BadLab(CARD, 1, "this is a lab, not a drill; a drill has a 'domain'")
         drill = DrillLab(lab)
-        yield from (Note(str(problem)) for problem in (*lab.translations.problems, *_omissions(drill)))
+        yield from (Note(str(problem)) for problem in (*lab.translations.problems, *omissions(drill)))
         broken = set_up(lab.beginning, drill.scripts.setup, seed, START)
         expectations = cached_expectations(drill, broken)
         broken = broken._replace(files=drill.files_for_learner(broken.files or {}))
@@ -107,7 +107,8 @@ def prove_chain(drill: DrillLab) -> Iterator[Note]:
         yield Note(f"{LESSON}: at least one link of 'chain' must become true after the drill opens")
 
 
-def _omissions(drill: DrillLab) -> Iterator[BadLab]:
+def omissions(drill: DrillLab) -> Iterator[BadLab]:
+    """Yield the problems that need no cluster, such as a missing section."""
     if not drill.card.is_task and drill.checked_symptom is None:
         yield BadLab(SCRIPTS, 1, "add `== symptom`, with a command and the output that the ticket reports")
     repairs = {repr([(each.command, each.given) for each in script.commands]) for script in drill.scripts.repairs}

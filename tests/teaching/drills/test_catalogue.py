@@ -1,5 +1,7 @@
 """What holds for every built-in drill without running it."""
 
+from core.teaching.drills.drill_lab import DrillLab
+from core.teaching.drills.proofs import omissions
 from core.teaching.exercise_format.loading.registry import drill_catalog, lab_catalog, lab_named
 from tests.support.teaching.labs.drills.proving import FOLDERS
 
@@ -10,6 +12,11 @@ def test_every_drill_is_listed_translated_and_not_among_the_labs():
     assert len(drills) == len(FOLDERS) == len({lab.title for lab in drills.values()})
     assert [name for name, lab in drills.items() if lab.translations.lacking != {"de": 0}] == []
     assert drills.keys().isdisjoint(lab_catalog().labs)
+
+
+def test_no_drill_lacks_a_section():
+    for name, lab in drill_catalog().labs.items():
+        assert list(omissions(DrillLab(lab))) == [], name
 
 
 def test_seed_selects_the_variant_and_the_order_of_the_causes():

@@ -9,7 +9,15 @@ from tests.support.simulator.engine.resync import observing_resyncs, take_missin
 
 
 def prove(folder: Path, seed: int) -> Iterator[Note]:
+    return _observed(proofs.prove(folder, seed))
+
+
+def prove_repair(folder: Path, seed: int) -> Iterator[Note]:
+    return _observed(proofs.prove_repair(folder, seed))
+
+
+def _observed(proof: Iterator[Note]) -> Iterator[Note]:
     with observing_resyncs():
-        yield from proofs.prove(folder, seed)
+        yield from proof
     for found in take_missing_wake_ups():
         yield Note(str(found))

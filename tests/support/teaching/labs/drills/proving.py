@@ -1,36 +1,48 @@
-"""Proves the built-in drills. Workers share tests by file, so each `test_proofs_*.py` takes a part of the catalog."""
+"""Plays each built-in drill, task and outage once, with one cause and one repair.
+
+Workers share tests by file, so each `test_repairs_*.py` takes a part of the catalog.
+"""
 
 import pytest
 
-from core.teaching.drills import jobs
-from core.teaching.drills.proofs import NOT_PROVEN, seeds_to_prove
+from core.simulator.jobs.client import JobClient
+from core.teaching.drills.proofs import NOT_PROVEN
 from core.teaching.exercise_format.loading.loader import lab_name
 from core.teaching.exercise_format.loading.registry import DRILLS, outage_names
-from tests.support.soak import cases
+from core.teaching.scripts.jobs import Note
 from tests.support.teaching.labs.drills import observed_proofs
 
 FOLDERS = sorted(path for path in DRILLS.iterdir() if path.is_dir())
 OUTAGES = [folder for folder in FOLDERS if lab_name(folder) in outage_names()]
-PARTS = 2
+PARTS = 3
 
 
-def is_about_symptom(note):
-    """The check of every built-in drill must test its symptom."""
-    return note.text.startswith(f"{NOT_PROVEN} the symptom")
+def folder_named(name):
+    (folder,) = (each for each in FOLDERS if lab_name(each) == name)
+    return folder
 
 
-def proofs(part):
-    """Return the test of one part. Each drill has its own seeds, so that together they cover many variants."""
+def first_seed(folder):
+    """Each exercise has its own seeds, so that together they cover many variants."""
+    return int(folder.name.partition("-")[0])
 
-    @pytest.mark.parametrize("more", cases(1, 5))
+
+def assert_proven(notes, folder, seed):
+    """The check of every built-in drill must also test its symptom."""
+    problems = [note.text for note in notes if note.is_problem or note.text.startswith(f"{NOT_PROVEN} the symptom")]
+    assert not problems, "\n".join([f"./manage.py drill check {folder.name} --seed {seed} --verbose", *problems])
+
+
+def repairs(part):
+    """Return the test of one part."""
+
     @pytest.mark.parametrize("folder", FOLDERS[part::PARTS], ids=lambda folder: folder.name)
-    def test_drill_is_proven(folder, more, monkeypatch):
-        seed = int(folder.name.partition("-")[0]) + 100 * more
-        monkeypatch.setattr(jobs, "proofs", observed_proofs)
-        for each in seeds_to_prove(folder, [seed]):
-            problems = [note.text for note in jobs.prove(folder, each) if note.is_problem or is_about_symptom(note)]
-            assert not problems, "\n".join(
-                [f"./manage.py drill check {folder.name} --seed {each} --verbose", *problems]
-            )
+    def test_exercise_fails_until_it_is_repaired(folder):
+        seed = first_seed(folder)
+        results = JobClient("proofs").results(lambda: (observed_proofs.prove_repair, folder, seed))
+        notes = [each if isinstance(each, Note) else Note(str(each)) for each in results]
+        assert_proven(notes, folder, seed)
+        outcome = notes[-1].text
+        assert "# The check passes." in outcome or "needs a running server" in outcome
 
-    return test_drill_is_proven
+    return test_exercise_fails_until_it_is_repaired
