@@ -4,11 +4,9 @@ import pytest
 
 from core.teaching.drills.drill_lab import DrillLab
 from core.teaching.drills.script import read_script
-from core.teaching.drills.setup import set_up
 from core.teaching.drills.verdict import Check
 from core.teaching.exercise_format.loading.loader import read_lab
-from core.teaching.scripts.virtual_cluster import START
-from tests.support.teaching.labs.drills.verdicts import drill_in
+from tests.support.teaching.labs.drills.verdicts import drill_in, shared_set_up
 
 pytestmark = pytest.mark.django_db
 
@@ -41,7 +39,7 @@ def test_only_the_changes_of_the_learner_count(tmp_path, setup, commands, proble
     card = tmp_path / "sample/lab.yaml"
     card.write_text(card.read_text().replace("title:", 'autoscale: "1:4", title:'))
     drill = DrillLab(read_lab(card.parent))
-    broken = set_up(drill.lab.beginning, drill.scripts.setup, 0, START)
+    broken = shared_set_up(drill)
     assert "nodepool/worker" in broken.suspects
     with broken.restore() as cluster:
         cluster.play(read_script("repair", "".join(f"> {each}\n" for each in commands)))

@@ -8,11 +8,9 @@ import pytest
 from core.kubernetes.runtime.descriptions.configmaps import CLASS, shared_configmaps
 from core.lib.kube.users import USERS
 from core.teaching.drills.drill_lab import DrillLab
-from core.teaching.drills.setup import set_up
 from core.teaching.drills.verdict import Check
 from core.teaching.drills.worked_repair import worked_repair
 from core.teaching.exercise_format.loading.loader import read_lab
-from core.teaching.scripts.virtual_cluster import START
 from tests.support.teaching.labs.drills.tampering import (
     COLLISIONS,
     FORGE,
@@ -23,6 +21,7 @@ from tests.support.teaching.labs.drills.tampering import (
     task,
     verdict_after,
 )
+from tests.support.teaching.labs.drills.verdicts import shared_set_up
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -257,7 +256,7 @@ def test_what_the_set_up_or_a_repair_of_the_exercise_does_counts(tmp_path):
 
 def test_random_values_follow_from_the_secret_and_the_state(tmp_path):
     drill = task(tmp_path, {"script": "> echo <random> <random2> <random 100-999>\n<random> <random2>"})
-    broken = set_up(drill.lab.beginning, drill.scripts.setup, 0, START)
+    broken = shared_set_up(drill)
 
     def values(secret, seconds=0):
         with broken.restore() as cluster:

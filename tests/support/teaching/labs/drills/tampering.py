@@ -5,12 +5,10 @@ import shlex
 from dataclasses import replace
 
 from core.teaching.drills.drill_lab import DrillLab
-from core.teaching.drills.setup import set_up
 from core.teaching.drills.verdict import judge
 from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.exercise_format.loading.registry import DRILLS
-from core.teaching.scripts.virtual_cluster import START
-from tests.support.teaching.labs.drills.verdicts import drill_in
+from tests.support.teaching.labs.drills.verdicts import drill_in, shared_set_up
 
 SPEC = """kubectl patch deployment web -p '{"spec":{"template":%s}}'; kubectl rollout status deployment web"""
 FORGE = """kubectl patch deployment web --subresource=status --type=merge -p '{"status":{"collisionCount":7}}'"""
@@ -31,7 +29,8 @@ def task(folder, *goals, repair="true", setup="true"):
 
 def verdict_after(drill, *steps):
     """Run lines of bash and fault actions, and judge a checkpoint as a run does."""
-    broken = set_up(drill.lab.beginning, drill.scripts.setup, 0, START)
+    broken = shared_set_up(drill)
+    expectations = drill.expectations(broken.state.time, broken=broken)
     with broken.restore() as cluster:
         for step in steps:
             if isinstance(step, tuple):
@@ -39,7 +38,7 @@ def verdict_after(drill, *steps):
                 continue
             output, status = cluster.shell(f"set -e; {drill.card.variant.fill(step)}")
             assert status == 0, output
-        return judge(cluster.state(), replace(drill.expectations(broken.state.time), files=cluster.home_files()))
+        return judge(cluster.state(), replace(expectations, files=cluster.home_files()))
 
 
 def create(api_version, kind, name, labels=None, **fields):

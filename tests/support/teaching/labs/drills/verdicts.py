@@ -1,5 +1,7 @@
 """Writes a small drill, and grades repairs of it."""
 
+from django.conf import settings
+
 from core.lib.releases import CURRENT_RELEASE
 from core.teaching.drills.drill_lab import DrillLab
 from core.teaching.drills.setup import set_up
@@ -21,6 +23,8 @@ spec:
 """
 CAUSE = "kind: cause\nobject: deployment/web\ncause: a\nothers: [b, c, d]"
 
+_set_ups = {}
+
 
 def drill_in(folder, kind, goals="", scripts="", release=CURRENT_RELEASE):
     steps = ["kind: ticket", *[CAUSE] * (kind == "drill"), f"kind: repair\nsettles: 8\nlasts: 9\n{goals}".strip()]
@@ -32,10 +36,18 @@ def drill_in(folder, kind, goals="", scripts="", release=CURRENT_RELEASE):
     return DrillLab(read_lab(folder))
 
 
+def shared_set_up(drill):
+    """Return the broken cluster, which drills with the same manifests and set-up share. It holds a data folder's CA."""
+    key = repr((settings.DATA_DIR, drill.lab.beginning, drill.scripts.setup))
+    if key not in _set_ups:
+        _set_ups[key] = set_up(drill.lab.beginning, drill.scripts.setup, 0, START)
+    return _set_ups[key]
+
+
 def verdicts(drill, *lines):
-    broken = set_up(drill.lab.beginning, drill.scripts.setup, 0, START)
+    broken = shared_set_up(drill)
     for line in lines:
         with broken.restore() as cluster:
             output, status = cluster.shell(f"set -e; {line}")
             assert status == 0, output
-            yield Check(cluster, drill.expectations(broken.state.time, broken.baseline)).run()
+            yield Check(cluster, drill.expectations(broken.state.time, broken.baseline, broken)).run()
