@@ -7,7 +7,7 @@ import pytest
 from core.teaching.drills.drill_lab import DrillLab
 from core.teaching.drills.goal_list import goal_names
 from core.teaching.exercise_format.loading.loader import read_lab
-from core.teaching.exercise_format.loading.registry import CATALOGUE, DRILLS
+from core.teaching.exercise_format.loading.registry import CATALOGUE, drill_catalog
 from core.teaching.goals.observations import is_about_status
 from core.teaching.parsing.fields import BadLab
 from tests.support.teaching.labs.drills.tampering import shipped, task, verdict_after
@@ -41,7 +41,7 @@ def test_only_a_task_names_the_wrong_setting(tmp_path, kind, reason):
 
 
 def test_every_built_in_goal_has_a_sentence_without_an_expression():
-    drills = [DrillLab(read_lab(path.parent)) for path in DRILLS.glob("*/lab.yaml")]
+    drills = [DrillLab(lab) for lab in drill_catalog().labs.values()]
     steps = [step for path in CATALOGUE.glob("*/lab.yaml") for step in read_lab(path.parent).steps]
     goals = [goal for drill in drills for goal in drill.repair.criteria.conditions]
     goals += [goal for step in steps for goal in getattr(step, "wants", ())]
