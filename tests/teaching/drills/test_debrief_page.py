@@ -18,14 +18,17 @@ from core.teaching.parsing.problems import BadLab
 from core.teaching.scripts import checks
 from core.teaching.scripts.virtual_cluster import START, VirtualCluster
 from core.web.dashboard.inspect.text_view.users import user_statuses
-from tests.support.teaching.labs.drills.proving import OUTAGES
-from tests.support.teaching.labs.drills.runs import Learner
+from tests.support.soak import sweep
+from tests.support.teaching.labs.drills.outages import NAME, cached_untouched_run, learner, untouched_run
+from tests.support.teaching.labs.drills.proving import OUTAGES, folder_named
+from tests.support.teaching.labs.drills.runs import SEED, Learner
 
+__all__ = ["cached_untouched_run", "learner"]  # fixtures
 pytestmark = pytest.mark.django_db(transaction=True)
 
-NAME = "sessions-no-longer-start"
 FIRST_LINK = "  - say: A customer asks for a session that starts slowly.\n"
 TABLES = {"pod": "pods", "node": "nodes", "service": "services"}
+CHECKED = [folder_named(NAME), folder_named("every-page-is-not-found")]
 
 
 def unpacked(packed):
@@ -58,7 +61,7 @@ def let_run(learner, seconds, *lines):
         return user_statuses(virtual.look())
 
 
-@pytest.mark.parametrize("folder", OUTAGES, ids=lab_name)
+@pytest.mark.parametrize("folder", sweep(OUTAGES, CHECKED), ids=lab_name)
 def test_outage_opens_with_failures_and_each_link_has_a_time_and_a_drawn_subject(folder):
     drill = DrillLab(read_lab(folder))
     *_, result = outage_debrief.do_nothing(drill, START, 10)
@@ -75,8 +78,8 @@ def test_outage_opens_with_failures_and_each_link_has_a_time_and_a_drawn_subject
 
 
 def test_link_without_highlights_shows_the_objects_that_make_it_true():
-    drill = DrillLab(lab_named(NAME))
-    first_progress = next(outage_debrief.do_nothing(drill, START, 10))
+    drill = DrillLab(lab_named(NAME, SEED))
+    first_progress = untouched_run()[0]
     seconds, packed = first_progress["links"][drill.debrief.chain[3].say]
     diagram = unpacked(packed)
     assert seconds < 0
@@ -100,8 +103,7 @@ def test_proof_rejects_a_highlight_that_is_not_drawn_at_that_time(tmp_path):
     assert "cannot highlight 'node/worker-9'" in problem
 
 
-def test_users_fail_until_the_repair_and_the_cause_stays_hidden(client):
-    learner = Learner(client, NAME)
+def test_users_fail_until_the_repair_and_the_cause_stays_hidden(learner, client):
     (failing,) = let_run(learner, 20)
     assert (failing.name, failing.figure, failing.tone) == ("designer", "100 % fail", "bad")
     page = client.get(learner.url).text
@@ -128,8 +130,8 @@ def test_only_an_exercise_with_users_opens_with_their_bar(tmp_path):
     assert read_lab(scripts.parent).has_users
 
 
-def test_debrief_starts_with_the_chain_and_the_repair(client):
-    learner = Learner(client, NAME)
+@pytest.mark.usefixtures("cached_untouched_run")
+def test_debrief_starts_with_the_chain_and_the_repair(learner, client):
     learner.do("debrief")
     learner.column()
     checks.wait(f"comparison-{learner.run.pk}")

@@ -22,13 +22,14 @@ from core.teaching.runs.progress import Progress
 from core.teaching.runs.result import Status
 from core.teaching.scripts import checks
 from core.teaching.scripts.virtual_cluster import START, VirtualCluster
+from tests.support.teaching.labs.drills.outages import NAME, cached_untouched_run, learner
 from tests.support.teaching.labs.drills.proving import OUTAGES
-from tests.support.teaching.labs.drills.runs import Learner
 from tests.support.teaching.labs.drills.verdicts import drill_in, verdicts
 
+__all__ = ["cached_untouched_run", "learner"]  # fixtures
 pytestmark = pytest.mark.django_db(transaction=True)
 
-NAME, RESTORED = "sessions-no-longer-start", "The service is restored"
+RESTORED = "The service is restored"
 
 
 def work(learner, line, seconds):
@@ -113,8 +114,7 @@ def test_proof_rejects_an_outage_that_counts_as_restored_without_a_repair(tmp_pa
     assert any("must fail an earlier goal" in note.text for note in prove(lesson.parent, 1))
 
 
-def test_learner_restores_the_service_and_then_prevents_the_next_outage(client):
-    learner = Learner(client, NAME)
+def test_learner_restores_the_service_and_then_prevents_the_next_outage(learner, client):
     work(learner, "kubectl get pods", 300)
     assert RESTORED not in learner.check()
     work(learner, "kubectl delete pods -l app=designer", 60)
@@ -139,8 +139,8 @@ def test_learner_restores_the_service_and_then_prevents_the_next_outage(client):
     assert "repair" in learner.graded()
 
 
-def test_debrief_has_no_chart_without_the_first_request_counts(client):
-    learner = Learner(client, NAME)
+@pytest.mark.usefixtures("cached_untouched_run")
+def test_debrief_has_no_chart_without_the_first_request_counts(learner):
     work(learner, "kubectl get pods", 30)
     JournalEntry.objects.filter(kind="traffic").delete()
     work(learner, "kubectl get pods", 30)
@@ -149,8 +149,8 @@ def test_debrief_has_no_chart_without_the_first_request_counts(client):
     assert "not enough request counts" in learner.column()
 
 
-def test_time_after_the_removal_of_the_users_is_not_compared(client):
-    learner = Learner(client, NAME)
+@pytest.mark.usefixtures("cached_untouched_run")
+def test_time_after_the_removal_of_the_users_is_not_compared(learner):
     work(learner, "kubectl get pods", 42)
     work(learner, "kubectl delete service designer", 120)
     learner.do("debrief")
@@ -158,23 +158,21 @@ def test_time_after_the_removal_of_the_users_is_not_compared(client):
     assert "Failed requests from 0:00 to 0:50" in learner.column()
 
 
-def test_stalled_comparison_is_repeated_and_a_failed_one_is_not(client, monkeypatch):
+def test_stalled_comparison_is_repeated_and_a_failed_one_is_not(learner, monkeypatch):
     errors = [JobFailed(), JobStalled()]
 
     def fail(*_):
         raise errors.pop()
 
-    learner = Learner(client, NAME)
     learner.do("debrief")
     monkeypatch.setattr(JobClient, "results", fail)
     assert [comparison(learner) for _ in range(3)] == [{}, {"times": {}}, {"times": {}}]
 
 
-def test_check_runs_during_the_comparison(client, monkeypatch):
+def test_check_runs_during_the_comparison(learner, monkeypatch):
     started, checked = Event(), Event()
     monkeypatch.setattr("core.teaching.drills.kind.compare", lambda _: started.set() or checked.wait(30))
     monkeypatch.setattr(outage_debrief.DrillSession, "judge", lambda *_, **__: checked.set())
-    learner = Learner(client, NAME)
     learner.do("debrief")
     learner.column()
     assert started.wait(30)
