@@ -1,6 +1,4 @@
-"""Each mutant of a built-in drill loses points, or is recorded as valid. CI takes a sample, and `make soak` all."""
-
-import random
+"""Each mutant of a built-in drill loses points, or is recorded as valid. `make check` takes a sample."""
 
 import pytest
 
@@ -8,10 +6,10 @@ from core.teaching.drills.mutants.registry import MUTATIONS
 from core.teaching.drills.mutants.report import check_mutants
 from core.teaching.drills.proofs import SEEDS, seeds_to_prove
 from core.teaching.exercise_format.loading.loader import lab_name
-from tests.support.soak import sweep
-from tests.support.teaching.labs.drills.proving import FOLDERS
+from tests.support.soak import in_soak, sweep
+from tests.support.teaching.labs.drills.proving import FOLDERS, folder_named
 
-SHUFFLED = sorted(FOLDERS, key=lambda folder: random.Random(folder.name).random())  # a new drill moves no other
+CHECKED = [folder_named("deployment-has-no-pods")]
 
 
 def assert_no_problems(folder, mutations):
@@ -21,23 +19,22 @@ def assert_no_problems(folder, mutations):
     return notes
 
 
-@pytest.mark.parametrize("folder", sweep(SHUFFLED, SHUFFLED[:3]), ids=lab_name)
+@pytest.mark.parametrize("folder", sweep(FOLDERS, CHECKED), ids=lab_name)
 def test_only_recorded_mutants_survive(folder):
     assert_no_problems(folder, tuple(MUTATIONS))
 
 
 @pytest.mark.parametrize(
     ("name", "mutation"),
-    [
-        ("expand-a-volume", "forge-status"),
-        ("restrict-a-container", "fake-program"),
-        ("add-names-to-coredns", "fake-program"),
-        ("authorize-a-pipeline", "widen-rbac"),
+    [  # `test_tampering.py` has such a mutant for all but the NetworkPolicy
+        in_soak("expand-a-volume", "forge-status"),
+        in_soak("restrict-a-container", "fake-program"),
+        in_soak("add-names-to-coredns", "fake-program"),
+        in_soak("authorize-a-pipeline", "widen-rbac"),
         ("restrict-outgoing-traffic", "widen-policy"),
-        ("release-a-canary", "forge-endpoints"),
+        in_soak("release-a-canary", "forge-endpoints"),
     ],
 )
 def test_task_resists_the_mutation_that_fits_its_subject(name, mutation):
-    (folder,) = (each for each in FOLDERS if lab_name(each) == name)
-    notes = assert_no_problems(folder, [mutation])
+    notes = assert_no_problems(folder_named(name), [mutation])
     assert any(note.text.endswith(": killed") for note in notes)

@@ -8,6 +8,7 @@ from core.teaching.drills.setup import set_up
 from core.teaching.drills.verdict import Check
 from core.teaching.exercise_format.loading.registry import lab_named
 from core.teaching.scripts.virtual_cluster import START
+from tests.support.soak import sweep
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -23,7 +24,7 @@ def is_in_longest_back_off(cluster):
     return all(pod.restarts >= 6 and not pod.ready for pod in pods)
 
 
-@pytest.mark.parametrize("name", REPAIRS)
+@pytest.mark.parametrize("name", sweep(REPAIRS, ["no-name-resolves"]))
 def test_the_check_waits_for_coredns(name):
     drill = DrillLab(lab_named(name, 5))
     broken = set_up(drill.lab.beginning, drill.scripts.setup, 5, START)

@@ -138,7 +138,7 @@ def test_tidy_solution_is_checked_once(tmp_path, monkeypatch):
     assert (found.earned, found.notes) == (1, ())
 
 
-@pytest.mark.parametrize("seed", cases(4, 24))
+@pytest.mark.parametrize("seed", cases(1, 24))
 def test_model_repair_passes_with_leftovers(seed):
     folder = next(each for each in SHUFFLED[seed::24] if not read_lab(each).drill.requires)
     [result] = grade(folder, [untidy_solution(folder, seed)])

@@ -1,4 +1,4 @@
-"""False solutions of the built-in drills lose points, and unusual ones pass. CI takes a sample, and `make soak` all."""
+"""False solutions of the built-in drills lose points, and unusual ones pass. `make check` takes a sample."""
 
 import random
 
@@ -17,7 +17,7 @@ BY_NAME = {folder.name: folder for folder in FOLDERS}
 FOLDERS = [BY_NAME[name] for name in NAMES]
 
 
-@pytest.mark.parametrize("folder", sweep(FOLDERS, FOLDERS[:2]), ids=lab_name)
+@pytest.mark.parametrize("folder", sweep(FOLDERS, FOLDERS[:1]), ids=lab_name)
 def test_solutions_get_their_results(folder):
     solutions = list(read_solutions(folder))
     results = list(grade(folder, solutions))
