@@ -35,7 +35,7 @@ from core.teaching.scripts import checks
 from core.teaching.scripts.script import read_script
 from core.teaching.scripts.virtual_cluster import START, VirtualCluster
 from tests.support.analysis.resilience import objects
-from tests.support.soak import cases
+from tests.support.soak import in_soak
 from tests.support.teaching.labs.game_days.runs import Learner
 
 FOLDER = GAME_DAYS / "5-your-own-application"
@@ -75,9 +75,10 @@ def edited(tmp_path, old, new):
     return lesson.parent
 
 
-@pytest.mark.parametrize("more", cases(1, 4))
-def test_designs_are_proven(more):
-    notes = list(proofs.prove(FOLDER, 1 + more, None if more else 2))
+@pytest.mark.parametrize(("seed", "designs"), [(1, 1), *(in_soak(seed, None) for seed in range(1, 5))])
+def test_designs_are_proven(seed, designs):
+    """`make check` plays the untouched cluster and the first design, and `make soak` all designs."""
+    notes = list(proofs.prove(FOLDER, seed, designs))
     assert [note.text for note in notes if note.is_problem] == []
     assert notes[0].text.endswith("Deploy an application that has a Service.")
 

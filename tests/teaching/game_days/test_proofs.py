@@ -9,7 +9,6 @@ from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.exercise_format.loading.registry import GAME_DAYS, game_day_catalog, lab_catalog
 from core.teaching.game_days import proofs
 from core.teaching.scripts.script import read_script
-from tests.support.soak import cases
 
 FOLDERS = sorted(path for path in GAME_DAYS.iterdir() if path.is_dir() and "own-application" not in path.name)
 
@@ -33,12 +32,25 @@ def scale_commands(folder):
             replicas += 1
 
 
-@pytest.mark.parametrize("more", cases(1, 4))
 @pytest.mark.parametrize("folder", FOLDERS, ids=lambda folder: folder.name)
-def test_game_day_is_proven_and_no_scale_command_wins_it(folder, more):
-    """The first seed proves the first two designs and one command, and the seeds of `make soak` prove all."""
+def test_untouched_cluster_misses_and_the_first_design_meets(folder):
+    """The first game day also plays a half-hardened design, and its largest `kubectl scale`."""
+    is_first = folder == FOLDERS[0]
+    designs = 2 if is_first else 1
+    commands = list(scale_commands(folder))[-1:] if is_first else []
+    notes = list(proofs.prove(folder, 1, designs, commands))
+    assert [note.text for note in notes if note.is_problem] == []
+    assert len(notes) == 1 + designs + len(commands)
+    assert proofs.read_claims((folder / proofs.DESIGNS).read_text())[0].is_met
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("seed", range(1, 5))
+@pytest.mark.parametrize("folder", FOLDERS, ids=lambda folder: folder.name)
+def test_game_day_is_proven_and_no_scale_command_wins_it(folder, seed):
+    """Each seed proves all designs and the largest command. The second one proves all commands."""
     commands = list(scale_commands(folder))
-    notes = list(proofs.prove(folder, 1 + more, None if more else 2, commands if more == 1 else commands[-1:]))
+    notes = list(proofs.prove(folder, seed, None, commands if seed == 2 else commands[-1:]))
     assert [note.text for note in notes if note.is_problem] == []
     assert len(notes) >= 4
 
