@@ -11,7 +11,7 @@ from core.teaching.challenges.progress import Phase
 from core.teaching.classes.assigning import assignments
 from core.teaching.classes.enrollment import roster
 from tests.support.teaching.classroom.assignments import Assigned
-from tests.support.teaching.labs.challenge_games import Game
+from tests.support.teaching.labs.challenge_games import Game, shared_simulation
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("wall_clock")]
 
@@ -23,7 +23,8 @@ def work():
 
 @pytest.fixture
 def game(work):
-    return Game(work.browser, work.open())
+    with shared_simulation():
+        return Game(work.browser, work.open())
 
 
 def pause_and_resume_class(work):

@@ -20,7 +20,7 @@ from core.teaching.challenges.catalog import FOLDER
 from core.teaching.challenges.progress import Phase
 from core.teaching.challenges.scenario import events_of
 from tests.support.teaching.classroom.people import address_of
-from tests.support.teaching.labs.challenge_games import Game
+from tests.support.teaching.labs.challenge_games import SEED, Game, shared_simulation
 from tools.site.play.program import UNUSED
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("wall_clock")]
@@ -28,7 +28,8 @@ pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("
 
 @pytest.fixture
 def game(client):
-    return Game(client, client.post("/challenge/", {"seed": "3"}).url)
+    with shared_simulation():
+        return Game(client, client.post("/challenge/", {"seed": SEED}).url)
 
 
 def roles_in(game):
@@ -229,7 +230,7 @@ def test_a_failed_copy_keeps_the_last_game(game, monkeypatch):
     game.run(180)
     fail_jobs(monkeypatch)
     assert game.post("new-seed").status_code == 409
-    assert (game.row.seed, game.progress.phase) == (3, Phase.FINISHED)
+    assert (game.row.seed, game.progress.phase) == (SEED, Phase.FINISHED)
 
 
 @pytest.mark.parametrize("seed", ["0", "10000", "-1", "x", "1.5"])

@@ -1,6 +1,7 @@
-"""Plays the challenge on five seeds at the pace of a person. Use `-s` to see the counts."""
+"""Plays the challenge at the pace of a person, on five seeds in `make soak`. Use `-s` to see the counts."""
 
 from collections import Counter
+from functools import cache
 
 import pytest
 
@@ -17,6 +18,7 @@ from core.teaching.challenges.scenario import events_of
 from core.teaching.challenges.simulation import simulate
 from core.teaching.scripts.virtual_cluster import START
 from tests.support.analysis.by_hand import Player
+from tests.support.soak import sweep
 from tests.support.wall_clock import stop_wall_clock
 from tests.support.world import World
 
@@ -51,6 +53,11 @@ class Person(Player):
         return read_counts(self.world.cluster.pk, CHALLENGE, self.began)
 
 
+@cache
+def simulation_of(seed):
+    return simulate(CHALLENGE, seed, START)
+
+
 def from_advice(view):
     suggestions = (each for role in URGENT_FIRST for each in advise(view, role).suggestions)
     return next((each.action for each in suggestions if each.action), None)
@@ -68,9 +75,9 @@ def from_card(view):
     return Action(Verb.BIND, action.subject, node)
 
 
-@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("seed", sweep(SEEDS, [1]))
 def test_doing_nothing_is_clearly_worse_than_careful_play(seed):
-    simulation = simulate(CHALLENGE, seed, START)
+    simulation = simulation_of(seed)
     idle, advised, quick = (Person(simulation.state, name) for name in ("idle", "advised", "quick"))
     counts = [idle.play(lambda view: None), advised.play(from_advice), quick.play(from_card)]
     nothing, advice, card = (sum(each.failed) for each in counts)
@@ -90,13 +97,15 @@ def test_doing_nothing_is_clearly_worse_than_careful_play(seed):
     assert "to the failed node sooner" in won.reasons[0]
 
 
-@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("seed", sweep(SEEDS, [1]))
 def test_two_copies_give_identical_counts(seed):
-    first, later = (simulate(CHALLENGE, seed, start) for start in (START, START + 19 * 60))
+    first = simulation_of(seed)
+    later = simulate(CHALLENGE, seed, START + 19 * 60)
     assert (first.experiment, first.kubernetes) == (later.experiment, later.kubernetes)
 
 
+@pytest.mark.soak
 def test_the_seed_chooses_the_targets():
-    experiments = [simulate(CHALLENGE, seed, START).experiment for seed in SEEDS]
+    experiments = [simulation_of(seed).experiment for seed in SEEDS]
     targets = {event.target for each in experiments for event in events_of(each)}
     assert len([target for target in targets if target.startswith("node/")]) > 1

@@ -1,11 +1,27 @@
 """Plays the challenge through its views, on a cluster that has no workers."""
 
+from functools import cache
+from unittest.mock import patch
+
 from core.models import ChallengeRun, Cluster
 from core.simulator.engine.clock import ManualClock
+from core.teaching.challenges import starting
+from core.teaching.challenges.catalog import DEFAULT, challenge_named
 from core.teaching.challenges.progress import progress_of
 from tests.support.world import World
 
 ALL_ROLES = ["replicaset", "scheduler", "endpoint-slice", "node"]
+SEED = 3
+
+
+@cache
+def _simulation():
+    return starting.run_simulation(challenge_named(DEFAULT), SEED)
+
+
+def shared_simulation():
+    """Return a context in which a new game starts from the cached simulation of `SEED`."""
+    return patch.object(starting, "run_simulation", return_value=_simulation())
 
 
 class Game:
