@@ -26,8 +26,8 @@ def scrolls(element: Locator) -> bool:
     return element.evaluate("(element) => element.scrollHeight > element.clientHeight")
 
 
-def test_a_game_pauses_on_a_reload_and_stops_at_its_end(machine: Machine, browser: Browser) -> None:
-    origin = f"http://127.0.0.1:{machine.port}"
+def test_a_game_pauses_on_a_reload_and_stops_at_its_end(empty_machine: Machine, browser: Browser) -> None:
+    origin = f"http://127.0.0.1:{empty_machine.port}"
     with browser.new_context(base_url=origin, viewport=LAPTOP) as context:
         page = context.new_page()
         form, clock = page.locator("#challenge-form"), page.locator("#challenge-clock strong")
@@ -48,7 +48,7 @@ def test_a_game_pauses_on_a_reload_and_stops_at_its_end(machine: Machine, browse
         page.wait_for_timeout(2000)  # long enough for the write to be drawn instead
         expect(page.locator("#by-hand .by-hand")).to_be_visible()
 
-        machine.control("POST", f"/{name}/clock/speed", speed=30)
+        empty_machine.control("POST", f"/{name}/clock/speed", speed=30)
         page.locator("#challenge-pause").click()
         expect(form).to_have_attribute("data-phase", "finished", timeout=PATIENCE)
         expect(clock).to_have_text("0:00")
@@ -61,16 +61,18 @@ def test_a_game_pauses_on_a_reload_and_stops_at_its_end(machine: Machine, browse
         expect(page.get_by_text("Preparing the cluster")).to_be_visible()
         expect(clock).to_have_text("3:00", timeout=PATIENCE)
         expect(page.locator("#by-hand-line")).not_to_contain_text("You sent", use_inner_text=True)
-        machine.control("POST", f"/{name}/clock/speed", speed=60)
+        empty_machine.control("POST", f"/{name}/clock/speed", speed=60)
         page.get_by_role("button", name="Start the clock").click()
         expect(form).to_have_attribute("data-phase", "finished", timeout=PATIENCE)
 
         page.get_by_role("button", name="Hand it all back and explore").click()
         expect(page.locator("#challenge")).to_have_count(0, timeout=PATIENCE)
-        status = machine.cluster(name).status()
+        status = empty_machine.cluster(name).status()
         assert (status.get("manual_roles"), status["clock"]["paused"]) == (None, False)
+    empty_machine.delete_clusters()
 
 
+@pytest.mark.soak
 def test_a_game_waits_for_its_player_after_a_restart(browser: Browser) -> None:
     with Machine("--no-demo") as own, browser.new_context(viewport=LAPTOP) as context:
         page = context.new_page()
@@ -93,22 +95,22 @@ def test_a_game_waits_for_its_player_after_a_restart(browser: Browser) -> None:
         expect(form).to_contain_text("Kubernetes lost fewer requests")
 
 
-def test_a_second_click_opens_no_second_game(machine: Machine, browser: Browser) -> None:
-    before = len(machine.control("GET")["clusters"])
+def test_a_second_click_opens_no_second_game(empty_machine: Machine, browser: Browser) -> None:
+    before = len(empty_machine.control("GET")["clusters"])
     with browser.new_page() as page:
-        page.goto(f"http://127.0.0.1:{machine.port}/challenge/")
+        page.goto(f"http://127.0.0.1:{empty_machine.port}/challenge/")
         page.get_by_role("button", name="Open the challenge").evaluate(CLICK_TWICE)
         expect(page.locator("body")).to_have_attribute("data-link", "live", timeout=PATIENCE)
-    assert len(machine.control("GET")["clusters"]) == before + 1
+    assert len(empty_machine.control("GET")["clusters"]) == before + 1
 
 
 def test_a_reset_from_the_menu_on_a_phone_offers_another_game(
-    machine: Machine,
+    empty_machine: Machine,
     browser: Browser,
 ) -> None:
     with browser.new_context(viewport={"width": 390, "height": 700}, has_touch=True) as context:
         page = context.new_page()
-        page.goto(f"http://127.0.0.1:{machine.port}/challenge/")
+        page.goto(f"http://127.0.0.1:{empty_machine.port}/challenge/")
         page.get_by_role("button", name="Open the challenge").tap(timeout=PATIENCE)
         expect(page.locator("body")).to_have_attribute("data-link", "live", timeout=PATIENCE)
         page.locator("#menu > summary").tap()

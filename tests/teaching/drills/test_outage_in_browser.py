@@ -1,7 +1,7 @@
 """On a small laptop, an outage opens with its failures, and each link of its debrief has its diagram."""
 
 from axe_playwright_python.sync_playwright import Axe
-from playwright.sync_api import Browser, expect
+from playwright.sync_api import Browser, Page, expect
 
 from tests.support.machine import Machine
 from tests.support.manual_pictures.teaching import run_command
@@ -11,10 +11,16 @@ NAME = "sessions-no-longer-start"
 TIMEOUT = 60_000  # milliseconds
 
 
+def start_drill(page: Page, machine: Machine, name: str) -> None:
+    """Use the drill's start page: `manage.py drill start` would start a job server of its own."""
+    page.goto(f"http://127.0.0.1:{machine.port}/drills/{name}/?seed=1")
+    page.locator(".drill-card button.first").click(timeout=TIMEOUT)
+    page.wait_for_url(f"**/clusters/{name}/lab/", timeout=TIMEOUT)
+
+
 def test_failures_are_in_sight_and_the_chain_shows_the_leaked_pods(empty_machine: Machine, browser: Browser) -> None:
-    empty_machine.manage("drill", "start", NAME, "--seed", "1")
     with browser.new_page(viewport={"width": 1366, "height": 650}, reduced_motion="reduce") as page:
-        page.goto(f"http://127.0.0.1:{empty_machine.port}/clusters/{NAME}/lab/")
+        start_drill(page, empty_machine, NAME)
         expect(page.locator("#users strong")).to_contain_text("100 % fail", timeout=TIMEOUT)
         for part in ("#users strong", "#users .failed", "#ticket", "#shell"):
             expect(page.locator(part).first).to_be_in_viewport()
@@ -43,12 +49,12 @@ def test_failures_are_in_sight_and_the_chain_shows_the_leaked_pods(empty_machine
         page.locator("#worked-repair").get_by_role("button", name="Run in terminal").click()
         expect(page.locator("#shell")).to_be_visible()
         expect(page.locator("#link-caption")).to_be_hidden()
+    empty_machine.delete_clusters()
 
 
 def test_the_bar_appears_when_users_start_after_the_opening(empty_machine: Machine, browser: Browser) -> None:
-    empty_machine.manage("drill", "start", "service-unreachable", "--seed", "1")
     with browser.new_page(viewport=SMALL_LAPTOP) as page:
-        page.goto(f"http://127.0.0.1:{empty_machine.port}/clusters/service-unreachable/lab/")
+        start_drill(page, empty_machine, "service-unreachable")
         run_command(page, "kubectl run late --image=nginx:1.27 --port=80 --expose", "pod/late created")
         expect(page.locator("#users")).to_be_hidden()
         run_command(page, "kubectl annotate service late cluster-viz.dev/users=10", "annotated")
