@@ -1,5 +1,6 @@
 """Builds `play/` for tests and benchmarks, and starts its snapshot in Node.js."""
 
+import fcntl
 import json
 import os
 import subprocess
@@ -31,11 +32,17 @@ def build_play(site: Path, *arguments: str, tree: Path = ROOT) -> Path:
 
 
 @pytest.fixture(scope="session")
-def play_folder(tmp_path_factory) -> Path:
-    """A small `play/` with the demo `node`. Test workers share the snapshot and the proofs through the build's cache."""
-    site = tmp_path_factory.getbasetemp() / "small-site"
-    if not site.exists():  # each test file that imports a fixture gets its own instance
-        build_play(site, "node", "--exercises", *EXERCISES)
+def play_folder(request, tmp_path_factory) -> Path:
+    """A small `play/` with the demo `node`. One test worker builds it for the whole run, so do not change its files."""
+    run_folder = tmp_path_factory.getbasetemp()
+    is_worker = hasattr(request.config, "workerinput")
+    if is_worker:
+        run_folder = run_folder.parent
+    site = run_folder / "small-site"
+    with site.with_suffix(".lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if not site.exists():
+            build_play(site, "node", "--quick-compression", "--exercises", *EXERCISES)
     return site / "play"
 
 
