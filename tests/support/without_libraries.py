@@ -27,12 +27,11 @@ def main(file: str, line: str) -> None:
     os.environ["DJANGO_SETTINGS_MODULE"] = "core.browser.settings"
     django.setup()
 
-    from django.core.management import call_command
-
+    from core.models.schema import create_schema
     from core.simulator.engine.history.forks import pack
     from tests.support.linux.programs.node.shell import on_workstation
 
-    call_command("migrate", verbosity=0, skip_checks=True)
+    create_schema()
     world = imported(Path(file))
     print(on_workstation(world, line).output)
     assert all("substitutes" in sys.modules[name].__file__ for name in ("orjson", "regex", "jsonschema_rs", "isal"))

@@ -13,11 +13,12 @@ def forbid_threads(event, arguments):
 
 def create_database():
     from django.conf import settings
-    from django.core.management import call_command
     from django.db import connection
 
+    from core.models.schema import create_schema
+
     if not settings.EMPTY_DATABASE.exists():
-        call_command("migrate", verbosity=0)
+        create_schema()
         settings.EMPTY_DATABASE.write_bytes(connection.connection.serialize())
 
 
