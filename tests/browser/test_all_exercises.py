@@ -1,4 +1,4 @@
-"""Proves every exercise and demo under Pyodide. `make check` runs this file, and CI never selects it."""
+"""Proves every exercise and demo under Pyodide."""
 
 import json
 
@@ -9,7 +9,7 @@ from core.teaching.exercise_format.loading.loader import lab_name
 from core.teaching.exercise_format.loading.registry import EMPTY_EDITION, folders
 from tests.support.site.play import build_play
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(3 * 3600)]
+pytestmark = [pytest.mark.system, pytest.mark.soak, pytest.mark.timeout(3 * 3600)]
 
 
 def test_nine_in_ten_exercises_and_demos_are_offered(tmp_path):

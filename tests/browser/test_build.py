@@ -12,6 +12,7 @@ import pytest
 from core.teaching.exercise_format.loading.registry import CATALOGUE, DRILLS
 from tests.support.machine import ROOT
 from tests.support.site.play import inflate, play_folder, started
+from tests.support.soak import in_soak
 from tests.support.tools.table import system_path
 from tools.site.folder import BuildError
 from tools.site.play import proving, snapshot
@@ -34,11 +35,17 @@ def download(play_folder) -> bytes:
     return b"".join([*plain, *(inflate(play_folder, kind) for kind in ("memory", "files", "deferred"))])
 
 
-@pytest.mark.system
-def test_only_proven_lessons_are_offered(play_folder):
-    exercises = {"basics-pods": "", "service-unreachable": "", "admin-helm": "it requires helm"}
+@pytest.fixture(scope="module")
+def shared_python(play_folder):
+    """One process for the tests that change neither its files nor its modules."""
     with started(play_folder) as python:
-        offered = python.run("import pathlib; pathlib.Path('/app/offered.json').read_text()")
+        yield python
+
+
+@pytest.mark.system
+def test_only_proven_lessons_are_offered(shared_python):
+    exercises = {"basics-pods": "", "service-unreachable": "", "admin-helm": "it requires helm"}
+    offered = shared_python.run("import pathlib; pathlib.Path('/app/offered.json').read_text()")
     assert json.loads(offered) == {"exercises": exercises, "demos": {"node": ""}}
 
 
@@ -47,7 +54,7 @@ def test_only_proven_lessons_are_offered(play_folder):
     ("path", "pattern", "replacement", "reason"),
     [
         (f"{LAB}/solution.txt", r"(?s)> next.*", "", "the solution ends before"),
-        (f"{DRILL}/scripts.txt", "== repair:", "== repair: idle\n> kubectl get pods\n\n== repair:", "must pass"),
+        in_soak(f"{DRILL}/scripts.txt", "== repair:", "== repair: idle\n> kubectl get pods\n\n== repair:", "must pass"),
     ],
     ids=["lab", "drill"],
 )
@@ -98,16 +105,16 @@ def test_a_start_parses_no_lesson_again(play_folder):
 
 
 @pytest.mark.system
-def test_no_page_shows_a_sample_of_the_warm_up(play_folder):
+def test_no_page_shows_a_sample_of_the_warm_up(shared_python):
     expected = {"/labs/": "Run a container in a", "/drills/": "A Service is unreachable", "/manual/kits/": "kit.toml"}
-    with started(play_folder) as python:
-        for path, text in expected.items():
-            page = python.run(f"{PREPARE}server.request(argument)[1].decode()", path)
-            assert text in page
-            assert "Loads the code" not in page
+    for path, text in expected.items():
+        page = shared_python.run(f"{PREPARE}server.request(argument)[1].decode()", path)
+        assert text in page
+        assert "Loads the code" not in page
 
 
 @pytest.mark.system
+@pytest.mark.soak
 def test_the_snapshot_does_not_depend_on_the_manual_the_lessons_or_the_cache(play_folder, tmp_path, monkeypatch):
     program = program_files() | {"docs/new.md": b"# New", "static/js/new.js": b""}
     monkeypatch.setattr(snapshot, "SNAPSHOTS", tmp_path)
@@ -145,13 +152,12 @@ def test_the_summary_gives_each_reason_once():
 
 
 @pytest.mark.system
-def test_the_docstrings_that_panels_show_are_kept(play_folder):
+def test_the_docstrings_that_panels_show_are_kept(shared_python):
     code = """from core.kubernetes.apiserver.admission import switching
 from core.web.dashboard.inspect.controller import facts
 all([*map(facts.purpose, facts.LOOPS), switching.__doc__])
 """
-    with started(play_folder) as python:
-        assert python.run(code) == "True"
+    assert shared_python.run(code) == "True"
 
 
 def test_earlier_versions_of_other_exercises_are_left_out():

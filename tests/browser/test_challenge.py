@@ -10,7 +10,7 @@ from tests.support.site.play import play_folder
 from tests.support.web.dashboard.fixtures import browser
 
 __all__ = ["browser", "host", "play_folder", "tab"]
-pytestmark = pytest.mark.system
+pytestmark = [pytest.mark.system, pytest.mark.soak]
 
 
 def test_a_visitor_plays_the_challenge_to_its_end_and_starts_another(tab):

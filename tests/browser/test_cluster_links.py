@@ -10,7 +10,7 @@ from tests.support.web.dashboard.fixtures import browser
 from tests.support.web.dashboard.menus import from_menu
 
 __all__ = ["browser", "host", "play_folder", "tab"]
-pytestmark = pytest.mark.system
+pytestmark = [pytest.mark.system, pytest.mark.soak]
 
 COPY = "Copy a link to this cluster"
 LIVE = 'body[data-link="live"]'

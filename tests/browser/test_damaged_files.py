@@ -7,6 +7,7 @@ from playwright.sync_api import expect
 
 from tests.support.browser.tab import LAB, START_MS, Tab, host, tab
 from tests.support.site.play import play_folder
+from tests.support.soak import sweep
 from tests.support.web.dashboard.fixtures import browser
 
 __all__ = ["browser", "host", "play_folder", "tab"]
@@ -40,7 +41,7 @@ def expect_named(page, name):
     assert "connection" not in page.locator("body").inner_text()
 
 
-@pytest.mark.parametrize("name", OUTER_PAGE + ASSETS)
+@pytest.mark.parametrize("name", sweep(OUTER_PAGE + ASSETS, ["manifest.json"]))
 def test_a_damaged_file_is_named(browser, host, name):
     faults = ["missing", "truncated", "empty", "altered", "index page"]
     if name.endswith((".js", ".css")):
@@ -61,7 +62,7 @@ def test_a_truncated_index_page_is_named(tab, host):
     expect_named(tab.page, "index.html")
 
 
-@pytest.mark.parametrize("name", ["verify.js", "manifest.json", "pyodide/pyodide.mjs"])
+@pytest.mark.parametrize("name", sweep(["verify.js", "manifest.json", "pyodide/pyodide.mjs"], ["verify.js"]))
 def test_only_a_lost_connection_is_blamed_on_the_connection(tab, host, name):
     host.statuses[name] = None
     tab.page.goto(LAB)
@@ -69,6 +70,7 @@ def test_only_a_lost_connection_is_blamed_on_the_connection(tab, host, name):
     expect(tab.page.locator("pre")).to_contain_text(name)
 
 
+@pytest.mark.soak
 def test_without_space_for_the_cache_the_originals_are_verified_and_need_no_type(tab, host):
     tab.page.add_init_script(REFUSE_TO_CACHE)
     original = json.loads((host.folder / "manifest.json").read_bytes())["runtime"][0]["original"]["name"]

@@ -10,7 +10,7 @@ from tests.support.site.play import deferred_part_of, play_folder
 from tests.support.web.dashboard.fixtures import browser
 
 __all__ = ["browser", "host", "play_folder", "tab"]
-pytestmark = pytest.mark.system
+pytestmark = [pytest.mark.system, pytest.mark.soak]
 
 FIRST_STEP = "From Docker to Kubernetes"
 FETCH_MANUAL = "fetch('app/manual/').then((response) => (window.manualStatus = response.status)) && null"

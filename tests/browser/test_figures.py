@@ -24,6 +24,7 @@ REFUSE_LOCK_QUERIES = "LockManager.prototype.query = () => Promise.reject(new Er
 BLOCK_SERVICE_WORKERS = "ServiceWorkerContainer.prototype.register = () => Promise.reject(new Error('denied'))"
 
 
+@pytest.mark.soak
 def test_a_preview_is_light_and_takes_no_focus(article, host):
     first, second = article.open(
         iframe(f"{host.url}?lang=de{LAB}", 'name="<b>Pods</b>"'), iframe(host.url + LAB, 'title="Lab"')
@@ -37,6 +38,7 @@ def test_a_preview_is_light_and_takes_no_focus(article, host):
     assert violations(article.page, "iframe:last-of-type") == []
 
 
+@pytest.mark.soak
 def test_another_site_runs_two_figures_from_one_download_and_a_third_replaces_the_first(article, host):
     tab = Tab(article.page.context)
     tab.page.goto(f"{host.url}#lab=")
@@ -72,6 +74,7 @@ def test_another_site_runs_two_figures_from_one_download_and_a_third_replaces_th
     assert len(article.page.workers) == 2
 
 
+@pytest.mark.soak
 def test_a_figure_neither_reads_nor_changes_the_saved_work(article, host):
     tab = Tab(article.page.context)
     tab.page.goto(host.url + LAB)
@@ -111,6 +114,7 @@ def test_a_frame_that_cannot_run_the_simulator_offers_a_new_tab(article, host):
         assert (link.get_attribute("href"), link.get_attribute("target")) == (url, "_blank")
 
 
+@pytest.mark.soak
 def test_each_recipe_of_the_guide_shows_a_preview(article, host):
     guide = (
         (ROOT / "docs/reference/embedding.md").read_text().replace("https://example.org/cluster-viz/play/", host.url)

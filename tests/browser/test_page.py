@@ -104,6 +104,7 @@ def test_a_browser_that_lacks_something_gets_a_message(tab, script, message):
     tab.expect_message(message)
 
 
+@pytest.mark.soak
 def test_manifests_from_a_link_can_be_applied_exported_and_imported(tab, host, tmp_path):
     tab.page.goto(manifests_link(MANIFEST.encode()))
     expect(tab.page.locator("pre")).to_have_text(MANIFEST)
@@ -125,6 +126,7 @@ def test_manifests_from_a_link_can_be_applied_exported_and_imported(tab, host, t
     tab.run("kubectl get configmap linked -o jsonpath={.data.text}; echo", "Grüße")
 
 
+@pytest.mark.soak
 def test_the_address_and_the_history_follow_the_frame(tab, host):
     tab.page.goto("?lang=de#/labs/")
     tab.frame.get_by_role("link", name="Glossar", exact=True).first.click()
@@ -142,6 +144,7 @@ def test_the_address_and_the_history_follow_the_frame(tab, host):
     tab.frame.locator('form[action$="/basics-pods/"]').first.wait_for()
 
 
+@pytest.mark.soak
 def test_the_address_bar_works_in_another_browser_and_a_reload_resumes(tab, host, browser):
     tab.page.goto("#start=welcome")
     expect(tab.frame.locator("#tries li")).to_have_count(1, timeout=START_MS)
@@ -165,6 +168,7 @@ def test_the_address_bar_works_in_another_browser_and_a_reload_resumes(tab, host
         other.expect_step(FIRST_STEP)
 
 
+@pytest.mark.soak
 def test_one_tab_of_each_site_owns_the_work(tab, host):
     start_with_note(tab)
     second = Tab(tab.page.context)
@@ -182,25 +186,28 @@ def test_one_tab_of_each_site_owns_the_work(tab, host):
     tab.expect_note()
 
 
-def test_a_reload_asks_first_only_while_an_action_is_not_saved(tab):
+def test_no_action_is_lost_without_a_warning(tab):
     start_with_note(tab)
+    check_that_a_reload_does_not_ask_after_a_save(tab)
+    check_that_a_command_ends_only_after_its_save(tab)
+    check_that_you_can_continue_without_saving(tab)
+    check_that_a_reload_asks_while_a_command_waits_for_the_worker(tab)
+
+
+def check_that_a_reload_does_not_ask_after_a_save(tab):
     tab.page.wait_for_function(f"() => !({ASKS})()")
     for _ in range(2):
         tab.page.wait_for_event("response", lambda response: "/lab/step" in response.url)
         tab.page.wait_for_timeout(500)
         assert not tab.page.evaluate(ASKS), "the page's polling is no action"
-    tab.page.evaluate(FILL_STORAGE)
-    tab.enter("rm note")
-    tab.expect_message("Your work is not being saved")
-    assert tab.page.evaluate(ASKS)
 
 
-def test_a_command_ends_only_after_its_save_unless_you_continue_without_saving(tab):
-    start_with_note(tab)
+def check_that_a_command_ends_only_after_its_save(tab):
     message = tab.page.locator("#unsaved")
     tab.page.evaluate(FILL_STORAGE)
     tab.enter("kubectl create configmap tea")
     expect(message).to_contain_text("Your work is not being saved", timeout=START_MS)
+    assert tab.page.evaluate(ASKS)
     with tab.page.expect_download() as download:
         tab.press("Export all work")
     assert b"configmaps/default/tea" in download.value.path().read_bytes()
@@ -210,6 +217,9 @@ def test_a_command_ends_only_after_its_save_unless_you_continue_without_saving(t
     expect(tab.screen).to_contain_text("configmap/tea created", timeout=START_MS)
     expect(message).to_be_hidden()
 
+
+def check_that_you_can_continue_without_saving(tab):
+    message = tab.page.locator("#unsaved")
     tab.page.evaluate("window.hasSpace = false")
     tab.enter("rm note")
     tab.press("Continue without saving")
@@ -220,8 +230,7 @@ def test_a_command_ends_only_after_its_save_unless_you_continue_without_saving(t
     expect(message).to_be_hidden(timeout=START_MS)
 
 
-def test_a_reload_asks_first_while_a_command_waits_for_the_worker(tab):
-    start_with_note(tab)
+def check_that_a_reload_asks_while_a_command_waits_for_the_worker(tab):
     tab.page.wait_for_function(f"() => !({ASKS})()")
     tab.page.evaluate("() => { Worker.prototype.postMessage = (message) => (window.withheld += message.head.text); }")
     tab.page.keyboard.type("rm note\n")
@@ -229,6 +238,7 @@ def test_a_reload_asks_first_while_a_command_waits_for_the_worker(tab):
     assert tab.page.evaluate(ASKS)
 
 
+@pytest.mark.soak
 def test_a_reload_asks_first_while_a_command_waits_for_the_first_prompt(tab):
     tab.page.add_init_script(WITHHOLD_SHELL)
     tab.page.goto(LAB)
@@ -241,6 +251,7 @@ def test_a_reload_asks_first_while_a_command_waits_for_the_first_prompt(tab):
     assert tab.page.frames[1].evaluate(ASKS)
 
 
+@pytest.mark.soak
 def test_a_new_build_keeps_the_work_and_the_unchanged_files_even_if_its_download_breaks(tab, host):
     start_with_note(tab)
     manifest = json.loads((host.folder / "manifest.json").read_bytes())
@@ -260,6 +271,7 @@ def test_a_new_build_keeps_the_work_and_the_unchanged_files_even_if_its_download
     assert not [name for name, _ in host.sent if name.startswith(("memory-", "files-", "runtime-", "pyodide/"))]
 
 
+@pytest.mark.soak
 def test_failures_of_the_storage_the_worker_and_the_save_keep_the_work(tab):
     tab.page.add_init_script(MANUAL_WATCHDOG)
     start_with_note(tab)
@@ -290,6 +302,7 @@ def test_failures_of_the_storage_the_worker_and_the_save_keep_the_work(tab):
     tab.expect_note()
 
 
+@pytest.mark.soak
 def test_links_open_a_drill_with_its_check_and_a_demo(tab):
     tab.page.goto("#drill=service-unreachable")
     tab.frame.locator("#drill-check").click()
@@ -299,6 +312,7 @@ def test_links_open_a_drill_with_its_check_and_a_demo(tab):
     tab.frame.locator('body.showing[data-link="live"]').wait_for()
 
 
+@pytest.mark.soak
 def test_gaps_steps_a_replay_an_open_node_and_find_work(tab):
     tab.page.add_init_script("try { localStorage['cluster-viz.level'] = 'components'; } catch {}")
     tab.page.goto(manifests_link(APPLICATION.encode()))
@@ -331,6 +345,7 @@ def test_gaps_steps_a_replay_an_open_node_and_find_work(tab):
     expect(frame.locator("#part .open-node")).to_have_css("display", "grid")
 
 
+@pytest.mark.soak
 def test_a_resilience_report_runs_to_its_end(tab):
     tab.page.goto("#/resilience/")
     tab.frame.locator('[name="skip-advice"]').evaluate("(box) => { box.checked = true; }")
@@ -341,6 +356,7 @@ def test_a_resilience_report_runs_to_its_end(tab):
     expect(tab.frame.get_by_role("link", name="Save as HTML")).to_be_visible()
 
 
+@pytest.mark.soak
 def test_a_broken_cache_is_replaced_and_a_visitor_can_start_again(tab):
     tab.page.goto("#/glossary/")
     tab.frame.locator("a.brand").wait_for()

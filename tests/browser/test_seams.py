@@ -7,11 +7,13 @@ import sys
 import pytest
 
 from tests.support.machine import ROOT
+from tests.support.soak import sweep
 
 STORIES = (
     "exec_and_watch interrupt_without_quorum time_travel lab_step two_requests_for_one_set_up drill_check demo fix "
     "fix_for_call"
 )
+CHECKED = ("exec_and_watch", "two_requests_for_one_set_up", "drill_check")  # streams, a lock, and a job
 
 
 @pytest.fixture(scope="module")
@@ -19,7 +21,7 @@ def build(tmp_path_factory):
     return tmp_path_factory.mktemp("build")
 
 
-@pytest.mark.parametrize("story", STORIES.split())
+@pytest.mark.parametrize("story", sweep(STORIES.split(), CHECKED))
 def test_a_story_needs_no_second_thread(story, build, tmp_path):
     environment = os.environ | {"PLAY_BUILD": str(build), "CLUSTER_VIZ_DATA": str(tmp_path)}
     command = [sys.executable, "-m", "tests.support.seams", story]
