@@ -12,7 +12,6 @@ import re
 import subprocess
 import textwrap
 import time
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -20,6 +19,7 @@ import pytest
 import yaml
 
 from tests.support.machine import eventually
+from tests.support.soak import sweep
 
 pytestmark = pytest.mark.system
 
@@ -69,6 +69,17 @@ def read_scenarios() -> dict[str, list[Step]]:
 
 
 SCENARIOS = read_scenarios()
+CHECKED = (  # one of each file
+    "commands: the previous log explains a crash",
+    "configuration: a variable from a ConfigMap and from a Secret",
+    "dns: a headless Service lists its Pods and their ports",
+    "ingress: paths lead to different Services",
+    "multi_container: a debug container looks into a Pod",
+    "policies: a label lets a client in",
+    "probes: an unready Pod leaves its Service",
+    "services: a wrong targetPort is repaired",
+    "volumes: a claim outlives its Pod, and the container's files do not",
+)
 
 
 def play(cluster, namespace, folder, steps) -> str:
@@ -99,20 +110,14 @@ def play(cluster, namespace, folder, steps) -> str:
 
 
 @pytest.fixture(scope="module")
-def outcomes(request, empty_machine, tmp_path_factory):
-    """The selected scenarios, played side by side, because they mostly wait."""
-    cluster = empty_machine.create_cluster("tutorials", workers=3, profile="instant")
+def cluster(empty_machine):
+    created = empty_machine.create_cluster("tutorials", workers=3, profile="instant")
     empty_machine.control("POST", "/tutorials/clock/speed", speed=SPEED)
-    selected = [item.callspec.params["title"] for item in request.session.items if item.path == request.path]
-    with ThreadPoolExecutor(4) as pool:
-        yield {
-            title: pool.submit(play, cluster, f"n{number}", tmp_path_factory.mktemp("tutorial"), SCENARIOS[title])
-            for number, title in enumerate(SCENARIOS)
-            if title in selected
-        }
+    return created
 
 
-@pytest.mark.parametrize("title", SCENARIOS)
-def test_scenario(outcomes, title):
-    if problem := outcomes[title].result():
+@pytest.mark.parametrize("title", sweep(SCENARIOS, CHECKED))
+def test_scenario(cluster, tmp_path, title):
+    namespace = f"n{list(SCENARIOS).index(title)}"
+    if problem := play(cluster, namespace, tmp_path, SCENARIOS[title]):
         pytest.fail(problem, pytrace=False)
