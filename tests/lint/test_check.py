@@ -6,6 +6,7 @@ import subprocess
 import pytest
 
 from tests.support.machine import ROOT
+from tests.support.soak import in_soak
 
 pytestmark = pytest.mark.system
 
@@ -15,14 +16,14 @@ CHECKED = "// @ts-check\n"
 @pytest.mark.parametrize(
     ("name", "source", "failing"),
     [
-        pytest.param("static/js/new.js", CHECKED + "export const one = 1;\n", [], id="clean"),
-        pytest.param("static/js/new.js", CHECKED + "const one = 1;\n", ["eslint"], id="unused name"),
-        pytest.param("static/js/new.js", "export const one = 1;\n", ["eslint"], id="no @ts-check"),
-        pytest.param("static/js/new.js", CHECKED + "export const one=1\n", ["prettier"], id="format"),
+        in_soak("static/js/new.js", CHECKED + "export const one = 1;\n", [], id="clean"),
+        in_soak("static/js/new.js", CHECKED + "const one = 1;\n", ["eslint"], id="unused name"),
+        in_soak("static/js/new.js", "export const one = 1;\n", ["eslint"], id="no @ts-check"),
+        in_soak("static/js/new.js", CHECKED + "export const one=1\n", ["prettier"], id="format"),
         pytest.param("static/js/new.js", CHECKED + "export const one = Math.abs('1');\n", ["tsc"], id="type"),
         pytest.param("tests/new.test.mjs", "missing( )\n", ["eslint", "prettier"], id="test"),
         pytest.param("static/js/zoom.js", "missing( )\n", [], id="exempt"),
-        pytest.param("dist/search.js", "missing( )\n", [], id="built"),
+        in_soak("dist/search.js", "missing( )\n", [], id="built"),
     ],
 )
 def test_checks_of_one_file(tmp_path, name, source, failing):

@@ -16,18 +16,18 @@ pytestmark = [
     pytest.mark.filterwarnings("ignore::ResourceWarning"),  # `ssl` can leak a socket that is reset before its handshake
 ]
 
-KILLS = [5, in_soak(100)]
 OPTIONS = "--no-demo", "--web-processes", "2" if CAN_SHARE_PORTS else "1"
 
 
-@pytest.mark.parametrize("kills", KILLS)
+@pytest.mark.parametrize("kills", [5, in_soak(100)])
 def test_kills_lose_nothing_on_sqlite(kills):
     with Machine(*OPTIONS) as machine:
         run_kills(machine, kills)
 
 
 @pytest.mark.system
-@pytest.mark.parametrize("kills", KILLS)
+@pytest.mark.soak
+@pytest.mark.parametrize("kills", [5, 100])
 def test_kills_lose_nothing_on_postgresql(kills):
     with tempfile.TemporaryDirectory() as folder, postgres(Path(folder)) as url:
         migrate(url)

@@ -79,6 +79,7 @@ def told() -> dict[str, str]:
     return found
 
 
+@pytest.mark.soak
 def test_every_recorded_answer_is_alike(told: dict[str, str]) -> None:
     different = {number: what for number, what in told.items() if number not in MISSING_BEFORE and unlike(number, what)}
     assert not different, "\n".join(f"{number}: {what}" for number, what in different.items())
@@ -91,6 +92,7 @@ def unlike(number: str, what: str) -> bool:
     return word == "differs" and not (lines and all(line.strip().startswith(expected) for line in lines))
 
 
+@pytest.mark.soak
 def test_most_recordings_were_compared(told: dict[str, str]) -> None:
     assert sum(what == "same" for what in told.values()) > 150
 

@@ -26,6 +26,7 @@ def instance():
         yield running
 
 
+@pytest.mark.soak
 def test_a_short_lesson_measures_every_figure_that_has_a_budget(instance):
     figures = dict(lesson.figures(instance, 2, period=2))
     assert figures["lesson_failed_requests"] == 0
@@ -56,6 +57,7 @@ def page_of(student, browser):
     return page
 
 
+@pytest.mark.soak
 def test_a_student_requests_the_scripts_and_routes_that_a_browser_does(joined):
     student, code, expected_sockets = joined
     url, opened = student.browser.url, []

@@ -13,6 +13,9 @@ pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 def test_lines_mean_the_same_on_a_live_cluster(tmp_path):
     paused = "> speed 0\n> kubectl exec one -- hostname\none"
     (tmp_path / "lines.txt").write_text(demo_text("> speed 10", *PASSING.values(), paused))
-    with Machine("--labs", str(tmp_path)) as machine, Browser(f"http://127.0.0.1:{machine.port}") as browser:
+    with (
+        Machine("--no-demo", "--labs", str(tmp_path)) as machine,
+        Browser(f"http://127.0.0.1:{machine.port}") as browser,
+    ):
         assert list(present(browser, "lines", len(PASSING) + 2)) == []
         assert "Traceback" not in machine.log_path.read_text()

@@ -21,6 +21,7 @@ def test_guestbook_runs_and_leaves_nothing_behind(cluster: ClusterClient):
     guestbook.delete(cluster)
 
 
+@pytest.mark.soak
 def test_guestbook_survives_a_killed_member_and_a_killed_node(cluster: ClusterClient):
     guestbook.apply(cluster)
     eventually(lambda: guestbook.is_running(cluster), 60)

@@ -10,12 +10,14 @@ from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.scripts.script import read_script
 from core.teaching.scripts.virtual_cluster import expect
 from tests.support.machine import eventually
+from tests.support.soak import sweep
 from tests.support.system.terminal import open_terminal, run
 from tests.support.teaching.labs.catalog import SERVER_SCRIPTS
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 
 FINDING = re.compile(r'<li class="(open|passed|wrong)">\s*([^<]*?)\s*<')
+SOLUTIONS = [path for path in SERVER_SCRIPTS if path.stem == "solution"]
 
 
 class LabPage:
@@ -74,7 +76,7 @@ class LabPage:
         self.browser.press(f"{self.path}do/to", answer=current)
 
 
-@pytest.mark.parametrize("path", SERVER_SCRIPTS, ids=lambda path: f"{path.parent.name}-{path.stem}")
+@pytest.mark.parametrize("path", sweep(SERVER_SCRIPTS, SOLUTIONS), ids=lambda path: f"{path.parent.name}-{path.stem}")
 def test_script(empty_machine, path):
     with Browser(f"http://127.0.0.1:{empty_machine.port}") as browser:
         page = LabPage(browser, read_lab(path.parent))

@@ -9,6 +9,7 @@ import pytest
 
 from core.lib.instance.environment import DATABASE
 from tests.support.machine import ROOT, Machine
+from tests.support.soak import in_soak
 
 pytestmark = pytest.mark.timeout(120)
 
@@ -27,7 +28,9 @@ def manage(*arguments: str, folder: Path, **environment: str) -> subprocess.Comp
     )
 
 
-@pytest.mark.parametrize("command", [["status", "demo"], ["cluster", "list"], ["fault", "demo", "kill", "etcd-0"]])
+@pytest.mark.parametrize(
+    "command", [["status", "demo"], in_soak(["cluster", "list"]), in_soak(["fault", "demo", "kill", "etcd-0"])]
+)
 def test_database_that_does_not_fit_is_one_sentence(tmp_path: Path, command: list[str]):
     (tmp_path / DATABASE).touch()
     done = subprocess.run(

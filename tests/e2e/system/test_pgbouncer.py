@@ -11,7 +11,8 @@ import requests
 
 from core.db.postgresql.base import SESSION_SETTINGS
 from tests.support.machine import Machine, eventually
-from tests.support.scaleout import pgbouncer, postgres
+from tests.support.scaleout import migrate, pgbouncer, postgres
+from tests.support.soak import in_soak
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(600)]
 
@@ -37,10 +38,14 @@ def session_state(url):
         return {name for client in clients for (name,) in client.execute(SESSION_STATE, [list(SESSION_SETTINGS)])}
 
 
-def test_an_instance_works_and_leaves_no_session_state():
+@pytest.mark.parametrize("database", ["migrated", in_soak("empty")])
+def test_an_instance_works_and_leaves_no_session_state(database):
     with ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
-        url = stack.enter_context(pgbouncer(folder, stack.enter_context(postgres(folder))))
+        server = stack.enter_context(postgres(folder))
+        if database == "migrated":
+            migrate(server)
+        url = stack.enter_context(pgbouncer(folder, server))
         assert session_state(url) == set()
         with Machine(environment={"DATABASE_URL": url}) as machine, ThreadPoolExecutor(4) as threads:
 

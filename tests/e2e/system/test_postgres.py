@@ -30,6 +30,7 @@ def test_any_text_can_be_stored_and_slices_commit_once():
     run_on_postgresql(*files, ONLY_ON_POSTGRESQL)
 
 
+@pytest.mark.soak
 def test_every_route_of_a_live_drill_has_the_same_guards():
     run_on_postgresql("tests/teaching/classes/live_drills/test_every_route.py")
 
@@ -45,6 +46,7 @@ def run_on_postgresql(*files):
     assert result.returncode == 0, result.stdout
 
 
+@pytest.mark.soak
 def test_two_workers_divide_the_clusters():
     with scaled_out({"web": "web", "first": "worker", "second": "worker", "beat": "beat"}) as machine:
         with redis.Redis.from_url(machine.environment["REDIS_URL"]) as broker:

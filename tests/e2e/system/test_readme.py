@@ -15,6 +15,7 @@ import pytest
 from tests.support.machine import ONE_OF_EACH, ROOT, eventually
 from tests.support.ports import free_port, take
 from tests.support.scaleout import ROLES
+from tests.support.soak import in_soak
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(400)]
 
@@ -32,6 +33,8 @@ BLOCKS = blocks_of("README.md", "docs/reference/cli.md")
 FIRST_TERMINAL = "make run"
 RUNS_THIS = "make test"
 WATCHES = re.compile(r"^kubectl .* -w$")
+
+BYTECODE = ("__pycache__", "*.pyc")
 
 
 def commands(*sections: str, blocks: list[tuple[str, str]] = BLOCKS) -> list[str]:
@@ -55,9 +58,10 @@ def newcomer() -> dict[str, str]:
 
 @pytest.fixture
 def clone(tmp_path: Path) -> Path:
-    """A copy without `.git`, with a space in its name. It borrows this environment, which took minutes to install."""
+    """A copy without `.git`, with a space in its name. It borrows this environment, and the compiled modules."""
     folder = tmp_path / "cluster viz"
     ignored = [line.strip("/") for line in (ROOT / ".gitignore").read_text().split()]
+    ignored = [pattern for pattern in ignored if pattern not in BYTECODE]
     shutil.copytree(ROOT, folder, ignore=shutil.ignore_patterns(".git", *ignored))
     (folder / ".venv").symlink_to(sys.prefix)
     return folder
@@ -125,7 +129,7 @@ def test_roles_of_several_machines_are_those_of_the_test_over_postgresql():
     assert set(said) == set(ROLES.values())
 
 
-@pytest.mark.parametrize("is_default", [True, False], ids=["as written", "other ports and folder"])
+@pytest.mark.parametrize("is_default", [in_soak(True), False], ids=["as written", "other ports and folder"])
 def test_first_minute_works_as_written(clone: Path, tmp_path: Path, is_default: bool):
     others = [f"PORT={free_port()}", f"API_PORT={free_port()}", f"DATA={tmp_path / 'its own data'}"]
     # Something of somebody else's may have the default ports: then there is nothing to show about them.

@@ -8,7 +8,7 @@ import pytest
 
 from tests.support.machine import ROOT
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(660)]
+pytestmark = [pytest.mark.system, pytest.mark.soak, pytest.mark.timeout(660)]
 
 
 def test_a_class_survives_the_loss_of_a_host(tmp_path):

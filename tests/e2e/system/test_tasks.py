@@ -10,6 +10,7 @@ from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.exercise_format.model.requirements import needs_server
 from core.teaching.scripts.virtual_cluster import expect
 from tests.support.machine import eventually
+from tests.support.soak import in_soak
 from tests.support.system.terminal import open_terminal, run
 from tests.support.teaching.labs.drills.proving import FOLDERS
 
@@ -21,6 +22,7 @@ WORKED_SOLUTIONS = ("141-build-and-publish-an-image", "154-generate-configuratio
 
 
 def scripts():
+    """`make check` plays the first repair of each task, and the shortcuts."""
     for folder in FOLDERS:
         if folder.name in WORKED_SOLUTIONS:
             lab = read_lab(folder, seed=SEED)
@@ -29,7 +31,8 @@ def scripts():
             lab = read_lab(folder, seed=SEED)
             for script in (*lab.drill.scripts.repairs, *lab.drill.scripts.shortcuts):
                 if needs_server(script, lab.drill.requires):
-                    yield lab.name, script
+                    is_further_repair = script in lab.drill.scripts.repairs[1:]
+                    yield in_soak(lab.name, script) if is_further_repair else (lab.name, script)
 
 
 def check(browser, page):

@@ -14,7 +14,7 @@ pytestmark = pytest.mark.timeout(180)
 
 
 def test_a_clean_stop_loses_no_command() -> None:
-    with Machine() as machine:
+    with Machine("--no-demo") as machine:
         machine.create_cluster("typed")
         address = f"127.0.0.1:{machine.port}"
         with connect(f"ws://{address}/ws/clusters/typed/workstation/", origin=f"http://{address}") as socket:

@@ -14,6 +14,7 @@ import pytest
 
 from tests.support.machine import MIGRATION_SECONDS, ROOT, Machine, eventually
 from tests.support.ports import free_port
+from tests.support.soak import in_soak
 from tests.support.system.terminal import open_terminal, run
 
 pytestmark = pytest.mark.timeout(120)
@@ -36,7 +37,8 @@ def refused(*options: str, **environment: str) -> str:
     return done.stderr.strip().splitlines()[-1]
 
 
-def test_started_twice_says_so(machine: Machine):
+def test_started_twice_says_so(empty_machine: Machine):
+    machine = empty_machine
     sentence = refused(**machine.environment)
     assert f"already running on {machine.data} (http://127.0.0.1:{machine.port}/)" in sentence
     assert "make run DATA=… PORT=… API_PORT=…" in sentence
@@ -57,12 +59,10 @@ def test_taken_port_gets_one_clear_sentence(tmp_path: Path):
     [
         pytest.param(["--host", "0.0.0.0"], {}, "create a login first: ./manage.py instructor NAME", id="no accounts"),
         pytest.param(["--port", "99999"], {}, "invalid port value: '99999'", id="port"),
-        pytest.param(
-            [], {"CLUSTER_VIZ_API_PORT": "x"}, "CLUSTER_VIZ_API_PORT: the port must", id="port in environment"
-        ),
-        pytest.param(["--port", "7", "--api-port", "7"], {}, "must differ", id="one port for two"),
+        in_soak([], {"CLUSTER_VIZ_API_PORT": "x"}, "CLUSTER_VIZ_API_PORT: the port must", id="port in environment"),
+        in_soak(["--port", "7", "--api-port", "7"], {}, "must differ", id="one port for two"),
         pytest.param(["--data", "/dev/null"], {}, "cannot use the data folder /dev/null", id="folder"),
-        pytest.param(["--data", "/proc/none"], {}, "cannot use the data folder /proc/none", id="folder not made"),
+        in_soak(["--data", "/proc/none"], {}, "cannot use the data folder /proc/none", id="folder not made"),
         pytest.param([], {"DATABASE_URL": "foo://u:secret@h/n"}, "DATABASE_URL is invalid", id="database URL"),
         pytest.param([], {"DATABASE_URL": "mysql://u:secret@127.0.0.1/n"}, "PostgreSQL or SQLite", id="MySQL"),
         pytest.param(
@@ -99,12 +99,37 @@ def test_a_database_of_a_newer_version_is_left_alone(tmp_path: Path):
     assert "file is not a database" in refused(**environment)
 
 
-def test_ctrl_c_ends_everything_it_started():
-    with Machine("--no-demo") as machine:
-        eventually(lambda: {"web", "worker", "beat", "redis"} <= machine.children().keys(), 10)
-        children = machine.children()
-        machine.stop()
-        assert not [pid for pid in children.values() if is_alive(pid)]
+def test_an_instance_from_its_first_page_to_ctrl_c():
+    with Machine() as machine:
+        check_that_the_first_page_lists_the_demo(machine)
+        check_that_the_forked_job_server_uses_its_own_database_and_is_replaced(machine)
+        check_that_ctrl_c_ends_every_process(machine)
+
+
+def check_that_the_first_page_lists_the_demo(machine: Machine):
+    assert [cluster["name"] for cluster in machine.control("GET")["clusters"]] == ["demo"]
+    assert machine.cluster("demo").kubeconfig.exists()
+    eventually(lambda: "created the cluster `demo`" in machine.log() and "kubectl:" in machine.log())
+
+
+def check_that_the_forked_job_server_uses_its_own_database_and_is_replaced(machine: Machine):
+    machine.delete_clusters()
+    machine.create_cluster("one", workers=1, profile="instant")
+    web = machine.children()["web"]
+    (server,) = Path(f"/proc/{web}/task/{web}/children").read_text().split()
+    assert "jobs.server" in Path(f"/proc/{server}/cmdline").read_text()
+    forked = machine.control("POST", "/one/predictions", verb="kill", target="etcd-0")
+    assert [cluster["name"] for cluster in machine.control("GET")["clusters"]] == ["one"]
+    os.kill(int(server), signal.SIGKILL)
+    eventually(lambda: not Path(f"/proc/{server}/cmdline").read_text())
+    assert machine.control("POST", "/one/predictions", verb="kill", target="etcd-0").keys() == forked.keys()
+
+
+def check_that_ctrl_c_ends_every_process(machine: Machine):
+    eventually(lambda: {"web", "worker", "beat", "redis"} <= machine.children().keys(), 10)
+    children = machine.children()
+    machine.stop()
+    assert not [pid for pid in children.values() if is_alive(pid)]
 
 
 def test_ctrl_c_that_arrives_before_the_supervisor_runs_ends_it():
@@ -118,6 +143,7 @@ def test_ctrl_c_that_arrives_before_the_supervisor_runs_ends_it():
     assert "stopping" in subprocess.check_output([sys.executable, "-c", script], cwd=ROOT, text=True, timeout=30)
 
 
+@pytest.mark.soak
 def test_wrappers_that_fail_are_skipped_by_every_process(tmp_path: Path):
     for name in ("kubectl", "helm", "redis-server"):
         (tmp_path / name).write_text("#!/usr/bin/env bash\n")
@@ -138,26 +164,7 @@ def test_wrappers_that_fail_are_skipped_by_every_process(tmp_path: Path):
         assert "['']" in machine.manage("shell", "-c", "from django.conf import settings; print([settings.HELM])")
 
 
-def test_first_page_lists_the_demo():
-    with Machine() as machine:
-        assert [cluster["name"] for cluster in machine.control("GET")["clusters"]] == ["demo"]
-        assert machine.cluster("demo").kubeconfig.exists()
-        eventually(lambda: "created the cluster `demo`" in machine.log() and "kubectl:" in machine.log())
-
-
-def test_forked_job_server_uses_its_own_database_and_is_replaced():
-    with Machine("--no-demo") as machine:
-        machine.create_cluster("one", workers=1, profile="instant")
-        web = machine.children()["web"]
-        (server,) = Path(f"/proc/{web}/task/{web}/children").read_text().split()
-        assert "jobs.server" in Path(f"/proc/{server}/cmdline").read_text()
-        forked = machine.control("POST", "/one/predictions", verb="kill", target="etcd-0")
-        assert [cluster["name"] for cluster in machine.control("GET")["clusters"]] == ["one"]
-        os.kill(int(server), signal.SIGKILL)
-        eventually(lambda: not Path(f"/proc/{server}/cmdline").read_text())
-        assert machine.control("POST", "/one/predictions", verb="kill", target="etcd-0").keys() == forked.keys()
-
-
+@pytest.mark.soak
 def test_children_end_when_the_parent_is_killed():
     """Also the workers that began afresh, in the same process, since Redis was started anew."""
     with Machine("--no-demo") as machine:

@@ -15,6 +15,7 @@ from websockets.sync.client import ClientConnection, connect
 
 from core.models.limits import ALONE
 from tests.support.machine import ROOT, Machine, eventually, free_port
+from tests.support.soak import sweep
 
 pytestmark = pytest.mark.timeout(180)
 
@@ -91,7 +92,7 @@ def stopped(machine: Machine, role: str) -> Iterator[None]:
         os.kill(pid, signal.SIGCONT)
 
 
-@pytest.mark.parametrize("server", SERVERS)
+@pytest.mark.parametrize("server", sweep(SERVERS, ["daphne"]))
 def test_a_second_web_process_needs_neither_the_poll_nor_the_sweep(machine: Machine, server: str) -> None:
     cluster, name = machine.cluster("demo"), server.split()[0]
     pod = {"metadata": {"name": f"waits-{name}"}, "spec": {"containers": [{"name": "c", "image": "nginx"}]}}
@@ -106,6 +107,7 @@ def test_a_second_web_process_needs_neither_the_poll_nor_the_sweep(machine: Mach
                 assert_feed_shows_a_write(machine, socket, f"{name}-{number}")
 
 
+@pytest.mark.soak
 def test_a_picture_goes_on_without_redis(machine: Machine) -> None:
     with second_web(machine, SERVERS["daphne"]) as address, socket_of(address) as socket, stopped(machine, "redis"):
         assert_feed_shows_a_write(machine, socket, "without-redis")
@@ -113,6 +115,7 @@ def test_a_picture_goes_on_without_redis(machine: Machine) -> None:
             assert orjson.loads(opened_meanwhile.recv(timeout=60))["t"] == "batch"
 
 
+@pytest.mark.soak
 def test_announcements_arrive_again_after_redis_restarts(machine: Machine) -> None:
     with second_web(machine, SERVERS["daphne"], WITHOUT_POLL) as address, socket_of(address) as socket:
         assert_feed_shows_a_write(machine, socket, "before-restart")
@@ -156,6 +159,7 @@ def test_a_terminal_reaches_the_forwarded_port_of_another_process(machine: Machi
         eventually(lambda: "Welcome to nginx" in run(other, "curl -s localhost:8080"))
 
 
+@pytest.mark.soak
 def test_terminals_recover_from_the_end_of_either_process(machine: Machine, peer) -> None:
     first = f"127.0.0.1:{machine.port}"
     machine.create_cluster("owned", workers=0)  # so that no terminal of an earlier test still holds the workstation
@@ -177,6 +181,7 @@ def test_terminals_recover_from_the_end_of_either_process(machine: Machine, peer
     eventually(machine.answers)
 
 
+@pytest.mark.soak
 def test_watches_count_in_all_processes_until_theirs_is_killed(machine: Machine, peer) -> None:
     cluster = machine.create_cluster("watched", workers=0)
     here = f"{cluster.url}/api/v1/namespaces?watch=1"
