@@ -10,6 +10,18 @@ from tests.support.machine import ROOT
 DOCUMENTED = {"_meta", "_default_manager", "_base_manager", "_asdict", "_replace", "_fields", "_make", "_exit"}
 """Public in Django and Python, despite the underscore."""
 
+PRIVATE_WORD = re.compile(r"\b_[^\W_]\w*")
+DEFINITION = re.compile(r"^ *(?:async def|def|class) (_\w+)[(\[:]", re.MULTILINE)
+ASSIGNMENT = re.compile(r"^ *(?:self\.)?(_\w+)(?:: .+)? = ", re.MULTILINE)
+
+
+def foreign_names(sources):
+    """Return the private names that no source defines. Only the few sources that may have one need to be parsed."""
+    own = DOCUMENTED.union(*map(DEFINITION.findall, sources), *map(ASSIGNMENT.findall, sources))
+    unclear = [source for source in sources if not own.issuperset(PRIVATE_WORD.findall(source))]
+    found, _ = private_names(unclear)
+    return found - own
+
 
 def private_names(sources):
     """Return the private names that are imported or read from elsewhere, or reached through `super()`."""
@@ -35,12 +47,12 @@ def private_names(sources):
 def test_each_private_name_is_in_the_table():
     section = (ROOT / "docs/internals/extending.md").read_text().split("## Private interfaces")[1].split("\n## ")[0]
     listed = set(re.findall(r"`(_\w+)`", section))
-    foreign, _ = private_names(
-        path.read_text() for top in ("core", "cluster_viz") for path in (ROOT / top).rglob("*.py")
+    foreign = foreign_names(
+        [path.read_text() for top in ("core", "cluster_viz") for path in (ROOT / top).rglob("*.py")]
     )
     _, inherited = private_names(path.read_text() for path in (ROOT / "core/db").rglob("*.py"))
     assert foreign | {name for name in inherited if re.match(r"_[^_]", name)} <= listed
 
 
 def test_a_private_use_is_found():
-    assert private_names(["from a._b import c\nc._d()\nself._own = 1\nself._own"])[0] == {"_b", "_d"}
+    assert foreign_names(["from a._b import c\nc._d()\nself._own = 1\nself._own"]) == {"_b", "_d"}
