@@ -3,7 +3,6 @@
 import ast
 import re
 from collections.abc import Iterator
-from functools import cache
 from itertools import chain
 from pathlib import Path
 
@@ -35,10 +34,10 @@ def bare(text: str) -> ast.Module:
     return tree
 
 
-def python_pieces(text: str) -> Iterator[str]:
+def python_pieces(tree: ast.Module) -> Iterator[str]:
     """Each function, and what stands outside of them, in one spelling: single quotes, no remarks."""
     outside = []
-    for statement in bare(text).body:
+    for statement in tree.body:
         for node in statement.body if isinstance(statement, ast.ClassDef) else [statement]:
             if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef):
                 yield ast.unparse(node)
@@ -54,15 +53,4 @@ def other_pieces(text: str) -> Iterator[str]:
 
 def pieces(text: str, kind: str) -> list[str]:
     """`kind` is the ending of the file's name."""
-    return list((python_pieces if kind == ".py" else other_pieces)(text))
-
-
-@cache
-def program() -> dict[str, list[str]]:
-    """Every file that decides or shows something → its pieces."""
-    paths = [*(ROOT / "core").rglob("*.py"), *(ROOT / "static/js").rglob("*.js"), *(ROOT / "templates").rglob("*.html")]
-    return {
-        str(path.relative_to(ROOT)): pieces(path.read_text(), path.suffix)
-        for path in sorted(paths)
-        if "migrations" not in path.parts
-    }
+    return list(python_pieces(bare(text)) if kind == ".py" else other_pieces(text))

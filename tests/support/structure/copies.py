@@ -3,23 +3,18 @@
 import ast
 import re
 from collections import defaultdict
-from collections.abc import Callable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from itertools import islice
 
-import pytest
-
-from tests.support.structure.code import ROOT, bare, statements
+from tests.support.structure.code import statements
 
 SENTENCE = re.compile(r"(\S*[A-Za-z]{2}\S*\s+){4}")  # at least five words
 GIVEN = re.compile(r"system:[a-z:-]+[a-z]|([a-z0-9-]+\.)*(kubernetes|k8s)\.io/(?!v\d)[\w./-]+")
 NODES_MIN = 30  # of a function's syntax tree; what is smaller is not worth a name
 
-Trees = dict[str, ast.Module]
 
-
-def texts(tree: ast.Module) -> Iterator[str]:
+def texts(nodes: list[ast.AST]) -> Iterator[str]:
     """Sentences, and the labels, annotations, taints, users and groups of Kubernetes; not the pieces of a longer text."""
-    nodes = list(ast.walk(tree))
     parts = {id(part) for node in nodes if isinstance(node, ast.JoinedStr) for part in node.values}
     for node in nodes:
         text = node.value if isinstance(node, ast.Constant) and id(node) not in parts else None
@@ -49,47 +44,10 @@ def own_names(function: ast.AST) -> list[str]:
     return list(dict.fromkeys(names))
 
 
-def copies(find: Callable[[ast.Module], Iterator[str]], trees: Trees) -> dict[str, list[str]]:
-    """What `find` finds in several modules → those."""
+def copies(found: Mapping[str, Iterable[str]]) -> dict[str, list[str]]:
+    """Given what each module has, return what several have, with those modules."""
     places = defaultdict(list)
-    for path, tree in trees.items():
-        for each in set(find(tree)):
+    for path, items in found.items():
+        for each in set(items):
             places[each].append(path)
     return {each: paths for each, paths in places.items() if len(paths) > 1}
-
-
-@pytest.fixture(scope="module")
-def trees() -> Trees:
-    paths = [path for path in sorted((ROOT / "core").rglob("*.py")) if "migrations" not in path.parts]
-    return {str(path.relative_to(ROOT)): bare(path.read_text()) for path in paths}
-
-
-@pytest.mark.parametrize("find", [texts, functions])
-def test_nothing_is_written_twice(find: Callable[[ast.Module], Iterator[str]], trees: Trees) -> None:
-    assert copies(find, trees) == {}
-
-
-ONE = """
-def refuse(name):
-    'Say no.'
-    letters = [letter for letter in name if letter.isalpha()]
-    return letters[0] if letters else fail('this name has no letters at all')
-"""
-OTHER = """
-class Form:
-    def check(self, given):
-        found = [sign for sign in given if sign.isalpha()]
-        return found[0] if found else fail('this name has no letters at all')
-
-    def label(self):
-        return 'kubernetes.io/hostname'
-"""
-
-
-def test_copy_under_other_names_would_be_seen() -> None:
-    planted = {"one.py": bare(ONE), "other.py": bare(OTHER.replace("self, ", "")), "third.py": bare(OTHER)}
-    assert copies(texts, planted) == {
-        "this name has no letters at all": ["one.py", "other.py", "third.py"],
-        "kubernetes.io/hostname": ["other.py", "third.py"],
-    }
-    assert ["one.py", "other.py"] in copies(functions, planted).values()

@@ -2,15 +2,11 @@
 
 The table is for rules that a second home would say in other words. A row's signs are regular expressions that all stand in
 one piece of such a home: a function, or a paragraph of a script or a template. `planted` is one, so that a row that catches
-nothing is known. What is copied to the letter is found without a table: `test_copies.py`.
+nothing is known. What is copied to the letter is found without a table: `copies.py`.
 """
 
 import re
 from typing import NamedTuple
-
-import pytest
-
-from tests.support.structure.code import pieces, program
 
 
 class Rule(NamedTuple):
@@ -228,19 +224,12 @@ RULES = {
 }
 
 
-@pytest.mark.parametrize("rule", RULES.values(), ids=RULES)
-def test_rule_has_one_home(rule: Rule) -> None:
-    known = (rule.home, *rule.besides)
-    said = [path for path, found in program().items() if any(says(piece, rule.signs) for piece in found)]
-    assert [path for path in said if not path.startswith(known)] == [], f"ask {rule.home}: {rule.why}"
-    assert [one for one in known if not any(path.startswith(one) for path in said)] == [], "these do not speak of it"
-
-
-@pytest.mark.parametrize("rule", RULES.values(), ids=RULES)
-def test_second_home_would_be_seen(rule: Rule) -> None:
-    kind = ".js" if rule.planted.startswith("const") else ".py"
-    assert any(says(piece, rule.signs) for piece in pieces(rule.planted, kind))
-
-
 def says(piece: str, signs: tuple[str, ...]) -> bool:
     return all(re.search(sign, piece, re.MULTILINE) for sign in signs)
+
+
+def rules_in(pieces: list[str]) -> set[str]:
+    """Return the names of the rules that a file states. Most files lack a rule's signs, which one search shows."""
+    whole = "\n".join(pieces)
+    possible = {name: rule for name, rule in RULES.items() if says(whole, rule.signs)}
+    return {name for name, rule in possible.items() if any(says(piece, rule.signs) for piece in pieces)}

@@ -3,20 +3,13 @@
 import ast
 import re
 from dataclasses import astuple
-from pathlib import Path
-
-import pytest
 
 from core.linux.programs.registry import PROGRAMS
 from core.simulator.engine.host_calls.registry import HANDLERS
 from core.teaching.kinds import kinds, paths_of
 from core.teaching.upgrade.steps import ORDER as UPGRADE_STEPS
-from tests.support.structure.code import statements
+from tests.support.structure.code import ROOT, statements
 
-ROOT = Path(__file__).resolve().parent.parent.parent
-PROGRAM = [
-    path for folder in ("core", "cluster_viz", "tools", "bench") for path in sorted((ROOT / folder).rglob("*.py"))
-]
 LAZY = (ROOT / "core/web/dashboard/inspect/registry.py", ROOT / "core/web/dashboard/routing.py")
 LAZY_IMPORT = re.compile(r'(?:_lazy|lazy_consumer)\("(.+?)"\)')
 
@@ -102,10 +95,10 @@ def declared(tree):
             yield from (name.id for target in targets for name in ast.walk(target) if isinstance(name, ast.Name))
 
 
-def references(tree):
+def references(nodes):
     """Return the names that a module's code reads, and those of them that can belong to another module."""
     read, foreign, imports = set(), set(), {}
-    for node in ast.walk(tree):
+    for node in nodes:
         if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Load):
             read.add(node.id)
         elif isinstance(node, ast.Attribute):
@@ -117,52 +110,9 @@ def references(tree):
     return read, foreign | {name for alias, name in imports.items() if alias in read}
 
 
-def unused(sources, used_elsewhere=frozenset()):
-    """Return `file: name` for each top-level name that no code reads. Comments, docstrings and re-exports do not count."""
-    found, names = {}, {}
-    for file, source in sources.items():
-        tree = ast.parse(source)
-        found[file], names[file] = references(tree), list(declared(tree))
-    shared = used_elsewhere.union(*(foreign for _, foreign in found.values()))
-    return {
-        f"{file}: {name}"
-        for file in sources
-        if file not in BY_OTHERS and "/migrations/" not in file
-        for name in names[file]
-        if name not in shared and name not in found[file][0] and not name.startswith("__")
-    }
-
-
-def test_every_name_is_used_by_the_program():
-    sources = {str(path.relative_to(ROOT)): path.read_text() for path in (*PROGRAM, ROOT / "manage.py")}
-    tags = (tag for path in (ROOT / "templates").rglob("*.html") for tag in TEMPLATE_CODE.findall(path.read_text()))
-    filters = {name for tag in tags for name in re.findall(r"(?:\||{% )(\w+)", tag)}
-    registered = DOTTED_PATH.findall(
-        " ".join([(ROOT / "pyproject.toml").read_text(), *PROGRAMS.values(), *HANDLERS.values()])
-    )
-    assert unused(sources, frozenset({*filters, *registered})) == NOT_READ
-
-
-@pytest.mark.parametrize(
-    "other",
-    [
-        pytest.param('"""The qualified name."""  # qualified', id="prose"),
-        pytest.param('from a import qualified\n__all__ = ["qualified"]', id="re-export"),
-        pytest.param("def __call__(qualified):\n    return qualified", id="local variable"),
-    ],
-)
-def test_dead_name_is_not_hidden_by(other):
-    assert unused({"a.py": "def qualified(): ...", "b.py": other}) == {"a.py: qualified"}
-
-
-@pytest.mark.parametrize("other", ["from a import f as g\ng()", "import a\na.f()", '"core.a.f"'])
-def test_name_that_another_module_reads_is_used(other):
-    assert not unused({"a.py": "def f(): ...", "b.py": other})
-
-
-def imported(path):
+def imported(tree):
     """The modules and names that a file imports, each with its whole path."""
-    for node in statements(ast.parse(path.read_text())):
+    for node in statements(tree):
         if isinstance(node, ast.Import):
             yield from (alias.name for alias in node.names)
         elif isinstance(node, ast.ImportFrom):
@@ -170,14 +120,33 @@ def imported(path):
             yield from (f"{node.module}.{alias.name}" for alias in node.names)
 
 
-def test_every_module_is_imported_by_the_program():
-    known = {name for path in PROGRAM for name in imported(path)}
-    known |= {target.partition(":")[0] for target in (*PROGRAMS.values(), *HANDLERS.values())}
+def unused(modules, used_elsewhere=frozenset()):
+    """Return `file: name` for each top-level name that no code reads. Comments, docstrings and re-exports do not count."""
+    shared = used_elsewhere.union(*(module.foreign_names for module in modules.values()))
+    return {
+        f"{file}: {name}"
+        for file, module in modules.items()
+        if file not in BY_OTHERS and "/migrations/" not in file
+        for name in module.declared_names
+        if name not in shared and name not in module.read_names and not name.startswith("__")
+    }
+
+
+def names_used_outside_python():
+    """Return the names that a template, pyproject.toml or a table of dotted paths uses."""
+    tags = (tag for path in (ROOT / "templates").rglob("*.html") for tag in TEMPLATE_CODE.findall(path.read_text()))
+    filters = {name for tag in tags for name in re.findall(r"(?:\||{% )(\w+)", tag)}
+    registered = DOTTED_PATH.findall(
+        " ".join([(ROOT / "pyproject.toml").read_text(), *PROGRAMS.values(), *HANDLERS.values()])
+    )
+    return frozenset({*filters, *registered})
+
+
+def modules_named_in_tables():
+    """Return the modules that the program imports by name, when it needs them."""
+    known = {target.partition(":")[0] for target in (*PROGRAMS.values(), *HANDLERS.values())}
     lazy = (path for file in LAZY for path in LAZY_IMPORT.findall(file.read_text()))
     known |= {path.rpartition(".")[0] for path in lazy}
     known |= {f"core.teaching.upgrade.{name}" for name in UPGRADE_STEPS}
     parts = {path for kind in kinds().values() for path in astuple(kind)}
-    known |= parts | {path.rpartition(".")[0] for path in parts}
-    modules = [path.relative_to(ROOT) for path in PROGRAM if path.stem != "__init__" and path.parent.name != "commands"]
-    orphans = {str(path) for path in modules if ".".join(path.with_suffix("").parts) not in known}
-    assert {path for path in orphans if not path.startswith(("bench/", "core/migrations/"))} == ENTRIES
+    return known | parts | {path.rpartition(".")[0] for path in parts}
