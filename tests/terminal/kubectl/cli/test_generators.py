@@ -36,6 +36,8 @@ def test_manifests_are_those_that_kubectl_writes() -> None:
 @pytest.mark.system
 @pytest.mark.parametrize("command", [command for command in RECORDED if command.startswith("create ")])
 def test_what_was_recorded_is_what_kubectl_writes_today(command: str, tmp_path: Path) -> None:
-    environment = {"PATH": os.environ["PATH"], "HOME": str(tmp_path)}  # no cluster is asked for these
+    kubeconfig = tmp_path / "config"
+    kubeconfig.write_text("{apiVersion: v1, kind: Config}")  # no cluster is asked for these
+    environment = {"PATH": os.environ["PATH"], "HOME": str(tmp_path), "KUBECONFIG": str(kubeconfig)}
     printed = subprocess.run(["kubectl", *shown(command)], capture_output=True, text=True, check=True, env=environment)
     assert printed.stdout.rstrip() == RECORDED[command]
