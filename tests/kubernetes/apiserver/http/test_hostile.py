@@ -149,12 +149,13 @@ HOSTILE_BODIES = {
 
 
 @pytest.mark.parametrize("kind", ["application/json", "application/yaml"])
-@pytest.mark.parametrize("name", HOSTILE_BODIES)
-def test_hostile_body_is_a_4xx(api: Client, name: str, kind: str) -> None:
-    for method, path in (("POST", MAPS), ("PUT", f"{MAPS}/x"), ("DELETE", f"{MAPS}/x")):
-        reply = api.request(method, path, HOSTILE_BODIES[name], {"content-type": kind})
-        assert reply.code < 500, (method, reply.body[:300])
-        assert reply.json["kind"]
+def test_hostile_body_is_a_4xx(api: Client, kind: str) -> None:
+    for name, body in HOSTILE_BODIES.items():
+        for method, path in (("POST", MAPS), ("PUT", f"{MAPS}/x"), ("DELETE", f"{MAPS}/x")):
+            reply = api.request(method, path, body, {"content-type": kind})
+            assert reply.code < 500, (name, method, reply.body[:300])
+            assert reply.json["kind"], (name, method)
+        api.delete(f"{MAPS}/x")
 
 
 @pytest.mark.parametrize(
@@ -166,11 +167,12 @@ def test_hostile_body_is_a_4xx(api: Client, name: str, kind: str) -> None:
         "application/apply-patch+yaml",
     ],
 )
-@pytest.mark.parametrize("name", HOSTILE_BODIES)
-def test_hostile_patch_is_a_4xx(api: Client, name: str, kind: str) -> None:
-    api.post(MAPS, {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "x"}})
-    reply = api.patch(f"{MAPS}/x", HOSTILE_BODIES[name], kind)
-    assert reply.code < 500, reply.body[:300]
+def test_hostile_patch_is_a_4xx(api: Client, kind: str) -> None:
+    for name, body in HOSTILE_BODIES.items():
+        assert api.post(MAPS, {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "x"}}).code == 201
+        reply = api.patch(f"{MAPS}/x", body, kind)
+        assert reply.code < 500, (name, reply.body[:300])
+        api.delete(f"{MAPS}/x")
 
 
 @pytest.mark.parametrize(
