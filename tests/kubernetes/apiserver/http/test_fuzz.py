@@ -1,11 +1,9 @@
 """Requests made at random out of our own schemas: objects that are nearly right get further than noise does.
 
 Each seed is a small life of every kind: create, replace, four kinds of patch, subresources, lists and deletes, with odd
-options. Whatever is sent, the answer is less than 500 and comes at once. To look longer: `FUZZ_SEEDS=500 pytest
-tests/kubernetes/apiserver/http/test_fuzz.py`.
+options. Whatever is sent, the answer is less than 500 and comes at once.
 """
 
-import os
 import random
 from typing import Any
 from urllib.parse import quote
@@ -16,9 +14,9 @@ import pytest
 from core.lib.kube.definitions import Definition, definition_of, resolve
 from core.lib.kube.resources import TABLE, Resource
 from tests.support.kubernetes.apiserver.http.client import Client
+from tests.support.soak import cases
 from tests.support.work import costing_less_than
 
-SEEDS = int(os.environ.get("FUZZ_SEEDS", "3"))
 DEPTH_MAX = 7
 
 WORDS = [
@@ -211,7 +209,7 @@ def life(fuzz: Fuzz, row: Resource) -> list[tuple[str, str, Any, str]]:
     ]
 
 
-@pytest.mark.parametrize("seed", range(SEEDS))
+@pytest.mark.parametrize("seed", cases(1, 500))
 def test_requests_out_of_the_schemas_are_answered_with_less_than_500(api: Client, seed: int) -> None:
     fuzz = Fuzz(seed)
     for row in TABLE:
