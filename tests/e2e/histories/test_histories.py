@@ -8,7 +8,7 @@ from tests.support.histories.baselines import POOL_SHAPES
 from tests.support.histories.history import POOL_EVERY, history_of, play_seed
 from tests.support.histories.instance import Kill
 from tests.support.histories.operations import WEIGHTS, change_pool
-from tests.support.soak import cases
+from tests.support.soak import cases, sweep
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -19,12 +19,13 @@ def play(seed):
         return list(history.instance.cluster.revisions.order_by("id").values_list("revision", "key", "time"))
 
 
-@pytest.mark.parametrize("seed", [3, 7, 14, 15, 404])  # a worker is fenced in a control loop (15) and a shell (404)
+# A worker is fenced in a control loop (15) and a shell (404).
+@pytest.mark.parametrize("seed", sweep([3, 7, 14, 15, 404], checked=[15, 404]))
 def test_a_history_passes(seed):
     assert play(seed)
 
 
-@pytest.mark.parametrize("seed", cases(2, 200))
+@pytest.mark.parametrize("seed", cases(1, 200))
 def test_a_history_with_a_node_pool_passes(seed):
     with history_of(seed, shapes=POOL_SHAPES) as history:
         for _ in range(2):
@@ -33,10 +34,12 @@ def test_a_history_with_a_node_pool_passes(seed):
         history.play()
 
 
+@pytest.mark.soak
 def test_make_histories_has_seeds_in_which_a_node_pool_fails():
     assert {"fail-create nodepool", "fail-join nodepool"} & play_seed(POOL_EVERY - 1).keys()
 
 
+@pytest.mark.soak
 def test_a_seed_repeats_its_history():
     assert play(0) == play(0)
 

@@ -8,6 +8,7 @@ from core.linux.kernel.calls.replay import Replay
 from core.linux.kernel.limits import BURST_UNITS, RUN_UNITS_MAX, UNITS_PER_SECOND
 from core.linux.kernel.usage import declared_millis
 from tests.support.linux.kernel.node import Node
+from tests.support.soak import in_soak
 
 SECONDS = 30
 
@@ -29,7 +30,7 @@ def units(monkeypatch):
     "script",
     [
         "while :; do :; done",
-        "while :; do i=$((i + 1)); [ $i = x ] && exit; done",
+        in_soak("while :; do i=$((i + 1)); [ $i = x ] && exit; done"),
         "while :; do echo $RANDOM > /tmp/f; done",
         "yes",
         "cat /dev/urandom | tr -d x > /dev/null",

@@ -10,6 +10,7 @@ from core.lib.kube.requests import PatchType
 from tests.support.hostile.fields import fields, placed
 from tests.support.hostile.lives import EXTREMES, Failed, ask, batches, create_all, delete_all, listening, start
 from tests.support.hostile.samples import CONTAINER, NAMESPACE, POD, STORED, sample
+from tests.support.soak import sweep
 from tests.support.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -141,7 +142,7 @@ def is_in_template(path: tuple[str, ...]) -> bool:
 GROUPS = 5  # the resources of a group share a cluster, and the idle hour at the end
 
 
-@pytest.mark.parametrize("group", range(GROUPS))
+@pytest.mark.parametrize("group", sweep(range(GROUPS), [2]))
 def test_every_numeric_field_may_hold_its_extremes(world: World, group: int) -> None:
     names = (f"a{number}" for number in count())
     for resource, row in list(STORED.items())[group::GROUPS]:

@@ -12,6 +12,7 @@ from tests.support.hostile.lives import ask, batches, create_all, delete_all, li
 from tests.support.hostile.pictures import panels, picture, position
 from tests.support.hostile.samples import STORED, sample
 from tests.support.hostile.unusual_objects import AMOUNTS, ODD
+from tests.support.soak import sweep
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -51,7 +52,7 @@ def test_odd_objects_are_drawn_told_and_listed() -> None:
     assert errors == []
 
 
-@pytest.mark.parametrize("resource", STORED)
+@pytest.mark.parametrize("resource", sweep(STORED, ["nodes", "pods", "services", "deployments.apps"]))
 def test_any_object_is_drawn_told_and_listed(resource: str) -> None:
     world = start("any")
     with listening() as errors:

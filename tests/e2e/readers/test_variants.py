@@ -1,6 +1,6 @@
 """No component or reader has an internal error on a variant of an object that the API server accepts.
 
-To draw other variants, run `SEED=7 VARIANTS=300 pytest tests/e2e/readers/test_variants.py -k random -s`.
+To draw other variants, run `SEED=7 VARIANTS=300 pytest -m soak tests/e2e/readers/test_variants.py -k random -s`.
 """
 
 import os
@@ -96,6 +96,7 @@ def test_every_sample_is_valid_and_the_applications_work(reference):
         assert re.search(rf"Connecting to {re.escape(host)} .*\nsaving", log), host
 
 
+@pytest.mark.soak
 def test_random_variants(reference):
     valid, count = valid_variants(reference, shuffled_variants(reference)), 0
     while count < COUNT:

@@ -6,12 +6,14 @@ import pytest
 
 from tests.support.scenarios import commands, transcript
 from tests.support.scenarios.files import scenario_files
+from tests.support.soak import sweep
 
 FILES = scenario_files("*.txt")
+CHECKED = [path for path in FILES if path.stem != "not-allowed"]  # its fork bomb costs more than all the others
 
 
 @pytest.mark.django_db(transaction=True)
-@pytest.mark.parametrize("path", FILES, ids=lambda path: path.stem)
+@pytest.mark.parametrize("path", sweep(FILES, CHECKED), ids=lambda path: path.stem)
 def test_scenario(path: Path, rewrite: bool):
     stage = commands.Stage()
     transcript.run(path, lambda words, given: commands.execute(stage, words, given), rewrite=rewrite)

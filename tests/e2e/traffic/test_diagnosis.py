@@ -10,6 +10,7 @@ from core.web.dashboard.outlook import outlook_of
 from tests.support.analysis.why.asked import asked
 from tests.support.linux.kernel.interruptions import exported
 from tests.support.linux.kernel.load.shop import fault, scale, shop
+from tests.support.soak import sweep
 from tests.support.traffic import failures
 from tests.support.traffic.clusters import view_of
 
@@ -29,7 +30,7 @@ CAUSES = {
 }
 
 
-@pytest.mark.parametrize("failure", CAUSES)
+@pytest.mark.parametrize("failure", sweep(CAUSES, [failures.no_endpoints, failures.blocked, failures.failing_dns]))
 def test_why_names_this_cause_and_none_of_the_others(failure) -> None:
     failure(world := shop())
     text, _ = asked(view_of(world), STOREFRONT)
@@ -46,6 +47,7 @@ def test_an_optional_call_that_fails_is_not_blamed_for_other_failures() -> None:
     assert "redis" not in text
 
 
+@pytest.mark.soak
 def test_a_restart_is_traced_to_the_load_that_failed_the_probe() -> None:
     failures.liveness_probe(world := shop())
     pods = (pod["metadata"]["name"] for pod in world.all("pods", "default"))

@@ -8,13 +8,14 @@ from tests.support.compare.resilience import recordings
 from tests.support.compare.resilience.agreement import Outcome, difference
 from tests.support.compare.resilience.recorder import FAULTS
 from tests.support.compare.resilience.simulated import outcomes_of
+from tests.support.soak import sweep
 
 OUTAGE = Outcome(failed=100, outage_s=50, outage_share=1.0)
 SLOW = replace(OUTAGE, outage_s=100, had_no_ready_pod=True, starts_s=[27], stop_s=27)
 
 
 @pytest.mark.django_db(transaction=True)
-@pytest.mark.parametrize("design", recordings.DESIGNS)
+@pytest.mark.parametrize("design", sweep(recordings.DESIGNS, ["one-replica"]))
 def test_a_design_has_the_outcomes_of_a_real_cluster(design):
     simulated = outcomes_of(design)
     differences = {fault: difference(recordings.read(fault)[design], simulated[fault]) for fault in FAULTS}
