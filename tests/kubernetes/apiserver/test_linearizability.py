@@ -28,7 +28,7 @@ from tests.support.world import START
 pytestmark = pytest.mark.django_db(transaction=True)
 
 EVENTFUL = (1, 2)  # seeds that have a test of their own
-SEEDS = sweep([seed for seed in range(200) if seed not in EVENTFUL], checked=(0, 3, 4, 5))
+SEEDS = sweep([seed for seed in range(200) if seed not in EVENTFUL], checked=(0,))
 STEPS = 250
 IMPAIRED_STEPS = 160  # each costs more
 EPISODE = 32  # steps after which impaired runs are repaired, because faults pile up until nothing is committed

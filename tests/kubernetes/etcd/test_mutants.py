@@ -16,6 +16,7 @@ from core.kubernetes.etcd.raft import Log, Message, Raft, Ready, Role, Type
 from tests.support.kubernetes.etcd.mutants import STUCK, UNSAFE, Mutant
 from tests.support.kubernetes.etcd.simulation import STEPS, Broken, Disk, Simulation
 from tests.support.kubernetes.etcd.slow_simulation import SlowSimulation
+from tests.support.soak import in_soak, sweep
 
 SEEDS = 100
 
@@ -180,18 +181,24 @@ CASES: dict[str, Callable[[ModuleType], None]] = {
 }
 
 
+def checked_first(mutants: Sequence[Mutant]) -> list[Any]:
+    """`make check` runs the mutants that have a case, and the first of those that need a search."""
+    searched = [mutant for mutant in mutants if mutant.does not in CASES]
+    return [in_soak(mutant) if mutant in searched[1:] else mutant for mutant in mutants]
+
+
 @pytest.mark.parametrize("case", CASES.values(), ids=lambda case: case.__name__)
 def test_the_rule_holds(case: Callable[[ModuleType], None]) -> None:
     case(real)
 
 
-@pytest.mark.parametrize("mutant", UNSAFE, ids=lambda mutant: mutant.does)
+@pytest.mark.parametrize("mutant", checked_first(UNSAFE), ids=lambda mutant: mutant.does)
 def test_a_member_is_caught_that(mutant: Mutant) -> None:
     with mutant.core() as core, pytest.raises(AssertionError):
         CASES.get(mutant.does, search)(core)
 
 
-@pytest.mark.parametrize("mutant", STUCK, ids=lambda mutant: mutant.does)
+@pytest.mark.parametrize("mutant", checked_first(STUCK), ids=lambda mutant: mutant.does)
 def test_a_group_is_seen_to_be_stuck_whose_member(mutant: Mutant) -> None:
     case = CASES.get(mutant.does)
     with mutant.core() as core, pytest.raises(AssertionError):
@@ -245,7 +252,9 @@ class KeepsTheWipeSecret(Disk):
         return super().boot(id, seed)
 
 
-@pytest.mark.parametrize("disk", [ForgetsTerm, ForgetsLog, WritesEntriesLater, LosesSnapshots, KeepsTheWipeSecret])
+@pytest.mark.parametrize(
+    "disk", sweep([ForgetsTerm, ForgetsLog, WritesEntriesLater, LosesSnapshots, KeepsTheWipeSecret], [ForgetsLog])
+)
 def test_a_disk_is_caught_that(disk: type[Disk]) -> None:
     with pytest.raises(AssertionError):
         search(disk=disk)

@@ -13,7 +13,7 @@ from tests.support.soak import cases
 BLOCK = 30  # seeds
 
 
-@pytest.mark.parametrize("block", cases(6, 667))
+@pytest.mark.parametrize("block", cases(2, 667))
 def test_safety_holds_and_healing_brings_progress(block: int) -> None:
     for seed in range(block * BLOCK, (block + 1) * BLOCK):
         simulation = (SlowSimulation if seed % 2 else Simulation)(seed)

@@ -46,6 +46,7 @@ def test_each_object_gets_a_row_and_only_a_real_test_is_survived():
         assert reason in row.reason
 
 
+@pytest.mark.soak
 def test_a_killed_container_gets_requests_until_the_kubelet_notices():
     kill = experiment("PodChaos", action="container-kill", containerNames=["web"], mode="one")
     replicated = APPLICATION.replace(b"  template:", b"  replicas: 2\n  template:")

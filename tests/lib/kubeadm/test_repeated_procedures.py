@@ -1,4 +1,4 @@
-"""Reset, join, upgrade and restore, in a seeded order and with seeded pauses."""
+"""Reset, join, upgrade and restore, in a seeded order and with seeded pauses. `test_procedures.py` has each alone."""
 
 import logging
 from random import Random
@@ -7,7 +7,6 @@ import pytest
 
 from tests.support.lib.kubeadm.apiserver import ETCDCTL
 from tests.support.lib.kubeadm.procedures import FIRST, expect_pod_on, install, run
-from tests.support.soak import cases
 from tests.support.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -65,7 +64,8 @@ def restore(world, random):
     assert "after-the-backup" not in run(world, "", "kubectl get configmaps")
 
 
-@pytest.mark.parametrize("seed", cases(1, 10))
+@pytest.mark.parametrize("seed", range(10))
+@pytest.mark.soak
 def test_the_procedures_work_in_any_order(seed, caplog):
     random = Random(seed)
     world = World(layout="kubeadm", members=3, workers=1, seed=seed + 1, profile=PROFILES[seed % len(PROFILES)])

@@ -94,7 +94,7 @@ def observed(world, number):
     return world
 
 
-@pytest.mark.parametrize("seed", cases(2, 40))
+@pytest.mark.parametrize("seed", cases(1, 40))
 def test_interruptions_change_nothing(seed):
     start, draw = beginning(seed), random.Random(seed)
     plain = World.as_it_was(start, "plain")

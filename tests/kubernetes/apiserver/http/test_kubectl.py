@@ -14,6 +14,7 @@ import requests
 
 from tests.support.machine import ROOT, eventually
 from tests.support.ports import free_port
+from tests.support.soak import in_soak
 
 pytestmark = pytest.mark.system
 
@@ -277,7 +278,7 @@ def test_logs_are_read_and_followed(kubectl: Kubectl) -> None:
     ("manifest", "name", "done"),
     [
         pytest.param(NUMBERED, "statefulset/db", "partitioned roll out complete: 2 new pods", id="statefulset"),
-        pytest.param(EVERYWHERE, "daemonset/agent", 'daemon set "agent" successfully rolled out', id="daemonset"),
+        in_soak(EVERYWHERE, "daemonset/agent", 'daemon set "agent" successfully rolled out', id="daemonset"),
     ],
 )
 def test_rollouts_of_other_workloads_go_forth_and_back(kubectl: Kubectl, manifest: str, name: str, done: str) -> None:

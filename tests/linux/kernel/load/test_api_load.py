@@ -87,6 +87,7 @@ def test_lists_slow_kubectl_pods_and_controllers_until_they_stop():
     assert causes(world) == []
 
 
+@pytest.mark.soak
 def test_a_full_queue_responds_with_429_and_the_control_plane_stays_up():
     world = flooded()
     assert "[429]" in hey(world, f"-z 10s -c 10000 {TOKEN} https://10.96.0.1/api/v1/pods; sleep 30")

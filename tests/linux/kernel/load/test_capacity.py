@@ -7,7 +7,7 @@ import pytest
 from core.kubernetes.runtime.processor import cpu_stat
 from core.kubernetes.runtime.stats import usage
 from tests.support.linux.kernel.load.servers import call, figure, measure, new_node, send, serve, tools
-from tests.support.soak import cases
+from tests.support.soak import cases, sweep
 
 CAPACITY = 500 / 60
 
@@ -30,7 +30,7 @@ def random_chain(node, draw):
     return server, most
 
 
-@pytest.mark.parametrize("seed", cases(12, 300))
+@pytest.mark.parametrize("seed", cases(3, 300))
 def test_throughput_never_exceeds_what_the_cpu_allows(seed):
     node, draw = new_node(), random.Random(seed)
     server, most = random_chain(node, draw)
@@ -41,7 +41,7 @@ def test_throughput_never_exceeds_what_the_cpu_allows(seed):
     assert measure(node, server, 60).successes * 60 <= most * (60 + 5) + 1
 
 
-@pytest.mark.parametrize("seed", cases(12, 300))
+@pytest.mark.parametrize("seed", cases(3, 300))
 def test_littles_law_holds_for_clients_that_wait(seed):
     node, draw = new_node(), random.Random(seed)
     server, most = random_chain(node, draw)
@@ -67,7 +67,7 @@ def test_more_clients_get_no_more_throughput(tool, total, clients):
     assert node.now - start == pytest.approx(total / CAPACITY, rel=0.03)
 
 
-@pytest.mark.parametrize("loops", [1, 4, 20, 50])
+@pytest.mark.parametrize("loops", sweep([1, 4, 20, 50], [4]))
 def test_shell_loops_agree_with_as_many_clients(loops):
     node = new_node()
     server = limited(node)

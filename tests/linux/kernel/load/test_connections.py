@@ -11,6 +11,7 @@ from tests.support.linux.kernel.load.cluster import SERVER, create
 from tests.support.linux.kernel.load.connections import add_pod, load, one_pod, rates, scale_up, script, start
 from tests.support.linux.kernel.load.servers import figure
 from tests.support.linux.kernel.load.shop import failing, fault, shop, tasks_of
+from tests.support.soak import in_soak
 from tests.support.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -171,7 +172,7 @@ def test_connections_move_when_the_server_closes_them(image, rate, limit):
     assert f"closes them after {limit} requests" in output(world)
 
 
-@pytest.mark.parametrize("total", [50, 60])
+@pytest.mark.parametrize("total", [50, in_soak(60)])
 @pytest.mark.parametrize(
     ("tool", "keeps"), [("hey", True), ("hey -disable-keepalive", False), ("ab -k", True), ("ab", False)]
 )
@@ -192,6 +193,7 @@ def test_a_lost_packet_delays_only_its_own_client():
     assert float(re.search(r"50% in (\S+)", output(world))[1]) < 0.05
 
 
+@pytest.mark.soak
 def test_short_and_long_tests_agree_on_the_shop():
     world = shop()
     start(world, script("for n in 50 51; do hey -c 1 -n $n -disable-keepalive http://storefront/; done"))

@@ -63,6 +63,7 @@ def test_a_flood_kills_coredns_and_its_victims_share_one_incident():
     assert arrivals(world, "web") == [20]
 
 
+@pytest.mark.soak
 def test_more_memory_cures_a_coredns_that_has_enough_cpu():
     world = with_web()
     send(world, "api.example.com", 12000)

@@ -7,6 +7,7 @@ from core.simulator.engine.history.rewind import rewound
 from core.simulator.engine.lifecycle import checkpoint, suspension
 from tests.support.linux.kernel.interruptions import exported, forked, killed
 from tests.support.linux.kernel.load.shop import change, failing, fault, scale, set_env, shop, tasks_of, totals
+from tests.support.soak import in_soak
 from tests.support.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -26,6 +27,7 @@ def test_losing_a_node_overloads_the_other_pods_until_there_are_more():
     assert totals(world)[:2] == (2000, 0)
 
 
+@pytest.mark.soak
 def test_a_retry_storm_outlasts_its_trigger_and_ends_when_retries_are_capped():
     world = shop()
 
@@ -61,6 +63,7 @@ def test_a_fork_an_import_and_another_worker_continue_an_overload():
         assert queues(interrupt(World.as_it_was(start, f"copy-{number}"), number)) == pytest.approx(expected, rel=0.1)
 
 
+@pytest.mark.soak
 def test_the_clocks_speed_does_not_change_the_success_rate():
     """At 60×, a worker runs the processes in batches or with a timer, and fewer requests are real."""
     world = shop()
@@ -129,7 +132,7 @@ def test_a_rollout_fails_requests_through_the_ingress_unless_it_waits(lifecycle,
     assert (failing(world, seconds=20) > 0) is fails
 
 
-@pytest.mark.parametrize("has_checkpoint", [True, False])
+@pytest.mark.parametrize("has_checkpoint", [True, in_soak(False)])
 def test_a_rewind_has_the_load_of_that_time(has_checkpoint):
     world = shop()
     if has_checkpoint:

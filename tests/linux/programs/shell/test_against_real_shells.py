@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.linux.programs.shell.real import SHELLS, real, simulated
+from tests.support.soak import in_soak
 
 
 def read_sections():
@@ -32,10 +33,15 @@ def differences(title, flavor):
             yield f"{script}\n  simulated: {tuple(ours)}\n  real:      {tuple(theirs)}"
 
 
-@pytest.mark.parametrize(
-    ("title", "flavor"),
-    [(title, flavor) for title, (marks, _) in SECTIONS.items() for flavor in marks if flavor in SHELLS],
-)
+def comparisons():
+    """`make check` compares each section with the first of its shells, and `make soak` with the others."""
+    for title, (marks, _) in SECTIONS.items():
+        first, *others = (mark for mark in marks if mark in SHELLS)
+        yield title, first
+        yield from (in_soak(title, flavor) for flavor in others)
+
+
+@pytest.mark.parametrize(("title", "flavor"), list(comparisons()))
 @pytest.mark.system
 def test_scripts_behave_as_with_the_real_shell(title, flavor):
     assert not "\n".join(differences(title, flavor))

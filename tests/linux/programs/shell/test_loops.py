@@ -9,6 +9,7 @@ from core.linux.kernel.limits import LOG_LINES
 from core.linux.kernel.outside import signal_session
 from core.linux.kernel.usage import declared_millis
 from tests.support.linux.kernel.node import START, Node
+from tests.support.soak import cases
 
 WEEK = 7 * 86400
 LAZY = [
@@ -30,7 +31,7 @@ def variables(box):
     return [each.state.get("variables") for each in box.task.state.processes]
 
 
-@pytest.mark.parametrize("seed", range(len(LAZY)))
+@pytest.mark.parametrize("seed", cases(2, len(LAZY)))
 def test_a_lazy_loop_ends_in_the_same_state_however_it_is_observed(seed, monkeypatch):
     draw, results = random.Random(seed), []
     for looks in (0, 3, 25):

@@ -154,6 +154,7 @@ async def test_the_api_server_sees_the_same_sender(monkeypatch):
     assert ours == real
 
 
+@pytest.mark.soak
 async def test_random_edits_of_each_kind_match():
     random = Random(4)
     objects = [obj for obj in examples() if row_of(obj) in KINDS.values()]
@@ -172,6 +173,7 @@ async def test_random_edits_of_each_kind_match():
             assert "configured" in await both.apply(manifest(valid))
 
 
+@pytest.mark.soak
 async def test_the_manifests_of_the_labs_match():
     labs = ROOT / "core/teaching/catalog/labs"
     texts = [path.read_text() for path in sorted(labs.glob("*/lab.yaml"))]

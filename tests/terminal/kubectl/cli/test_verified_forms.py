@@ -13,6 +13,7 @@ from core.simulator.faults import act
 from core.terminal.kubectl.cli.verbs.pods import rank
 from core.terminal.kubectl.cli.verified_forms import FORMS, VALUES, Form
 from core.terminal.kubectl.threads import in_thread
+from tests.support.soak import in_soak, sweep
 from tests.support.terminal.kubectl.cli.comparison import comparing, varied_world
 from tests.support.world import World
 
@@ -27,6 +28,7 @@ EXAMPLES = {
     "container": "side",
     "tail": "2",
 }
+CHECKED_FORMS = [form for form in FORMS if form.output in ("", "yaml")]  # each verb, and one format of `get`
 JSON_PATH = """'jsonpath={.items[*].metadata.name} {.items[*].spec}{.spec.containers[0].image}{.none}{"\\n"}'"""
 SPECIAL_CASES = """
 get all
@@ -119,12 +121,13 @@ def commands_of(form: Form) -> Iterator[str]:
         yield from (f"{verb} pods,services {text}" for text in flags.values())
 
 
-@pytest.mark.parametrize("form", FORMS, ids=lambda form: f"{form.verb} {form.output}".strip())
+@pytest.mark.parametrize("form", sweep(FORMS, CHECKED_FORMS), ids=lambda form: f"{form.verb} {form.output}".strip())
 async def test_each_form_matches(world, form):
     async with comparing(world) as both:
         await both.assert_same(list(commands_of(form)))
 
 
+@pytest.mark.soak
 async def test_empty_results_and_errors_match(world):
     async with comparing(world) as both:
         await both.assert_same(SPECIAL_CASES)
@@ -142,7 +145,9 @@ async def test_other_contexts_match(world):
         await both.assert_same([*READS, *(f"{line} --context reader" for line in READS)])
 
 
-@pytest.mark.parametrize("targets", [("etcd-0", "etcd-1"), ("node/worker-1", "node/worker-2")], ids=["quorum", "nodes"])
+@pytest.mark.parametrize(
+    "targets", [("etcd-0", "etcd-1"), in_soak(("node/worker-1", "node/worker-2"))], ids=["quorum", "nodes"]
+)
 async def test_outages_match(world, targets):
     def kill() -> None:
         for target in targets:
