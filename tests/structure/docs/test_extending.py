@@ -10,6 +10,7 @@ from tests.support.structure.recipes import RECIPES, apply_step, copy_source, ma
 STEPS = [step for recipe in RECIPES for step in manual_steps(recipe)]
 
 
+@pytest.mark.soak
 def test_each_recipe_works_as_written(tmp_path):
     copy_source(tmp_path)
     for step in STEPS:
