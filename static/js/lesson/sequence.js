@@ -1,8 +1,9 @@
 // @ts-check
 // The sequence of a step: the learner acts, watches the diagram, and then reads one explanation (decision 114).
-// This is the only place that delays the lesson pane. held-responses.js decides for how long.
+// held-responses.js decides for how long the lesson pane waits. A pressed control also delays it (presses.js).
 import { on } from '../dom.js';
 import { presented } from '../presentation.js';
+import { isPressedIn } from '../presses.js';
 import { hurryViews, oldestRequest } from '../requested-views.js';
 import { past, play, room } from '../stage-page.js';
 import { Explanation } from './explanation.js';
@@ -82,6 +83,10 @@ function silenceToast() {
 
 function releaseIfDue() {
   clearTimeout(timer);
+  if (isPressedIn(column)) {
+    timer = setTimeout(releaseIfDue, CHECK_EVERY);
+    return;
+  }
   const now = performance.now();
   const ctx = held.release({ isWatched: isWatched(), drawn: play.drawn, requestedAt: oldestRequest() }, now);
   const target = held.target(now);
