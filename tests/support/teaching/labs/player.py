@@ -173,6 +173,7 @@ class Player:
         adding_panel = "node/worker-1" if target.startswith("node/") else "etcd/"
         self.open(adding_panel if verb == "add" else panel_of(target))
         control = f'#inspector [data-verb="{verb}"][data-target="{target}"]'
+        self.page.locator("#said").evaluate("line => line.replaceChildren()")  # so that only this response counts
         if verb in BY_VERB and BY_VERB[verb].quantity:
             self.hand.press(revealed(self.page.locator("#impair"), self.hand.press))
             self.hand.write(self.page.locator(f"{control} input"), peer[-1])
