@@ -7,9 +7,9 @@ import pytest
 
 from core.lib.releases import COMMITS
 from core.teaching.exercise_format.loading.curriculum import APPENDED
-from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.exercise_format.loading.registry import builtin_folders, lab_named
 from core.teaching.exercise_format.steps import ActStep, Diagnose
+from tests.support.teaching.labs.catalog import shared_lab
 
 WITHOUT_PREPARATION = {"admin-helm", "blind-drill"}
 LATER_LABS = {"admin-node-autoscaling", *APPENDED}  # than release 0.4.0
@@ -18,7 +18,7 @@ WRITE = re.compile(r"kubectl (apply|create|run|expose|patch|edit|set|scale|delet
 
 @cache
 def labs():
-    return {lab.name: lab for lab in map(read_lab, builtin_folders())}
+    return {lab.name: lab for lab in map(shared_lab, builtin_folders())}
 
 
 def tasks(lab):

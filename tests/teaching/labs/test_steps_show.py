@@ -4,10 +4,10 @@ import re
 
 import pytest
 
-from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.exercise_format.loading.registry import builtin_folders
 from core.teaching.exercise_format.model.step import Step
 from core.teaching.parsing.controls import mentioned_controls
+from tests.support.teaching.labs.catalog import shared_lab
 
 NEEDS = {
     # words in a step → what shows them; any one is enough
@@ -60,7 +60,7 @@ def shown_by(step: Step, controls: set[str]) -> set[str]:
 
 @pytest.mark.parametrize("folder", builtin_folders(), ids=lambda folder: folder.name)
 def test_each_step_shows_what_its_text_names(folder):
-    lab = read_lab(folder)
+    lab = shared_lab(folder)
     controls, missing = set(lab.controls), []
     for step in lab.steps[:-1]:  # the last one is the summary
         controls.update(step.controls)
