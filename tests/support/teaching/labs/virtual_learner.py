@@ -1,7 +1,6 @@
 """Uses a lab's real page, jobs and home directory while its cluster runs in virtual time."""
 
 import re
-import time
 
 from django.urls import reverse
 
@@ -15,7 +14,7 @@ from core.teaching.expressions.cel_context import mark
 from core.teaching.runs.lab_run import LabSession
 from core.teaching.scripts import checks
 from core.teaching.scripts.actions import ActionContext
-from core.teaching.scripts.virtual_cluster import VirtualCluster
+from core.teaching.scripts.virtual_cluster import START, VirtualCluster
 from core.terminal.workstation.home import home_of_user
 from core.web.dashboard import gallery
 
@@ -55,7 +54,8 @@ class VirtualLearner:
     """`column` is the lab column after the last request. Every restore opens a new terminal."""
 
     def __init__(self, client, monkeypatch, lab, seed):
-        wall, self._queue = float(int(time.time())), []
+        wall = START + seed  # each seed starts in another second of the kubelet's ten-second periods
+        self._queue = []
         monkeypatch.setattr(WallClock, "source", lambda: wall)
         monkeypatch.setattr(checks, "submit", lambda _, work, **__: self._queue.append(work))
         self.client, self.lab = client, lab
