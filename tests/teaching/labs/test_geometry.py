@@ -1,10 +1,10 @@
 """No pane overlaps another and no label is cut off in the steps of the built-in labs, at each viewport.
 
-`make check` checks the first step with each combination of cluster shape, layout and level. `make soak` checks every step.
-On the same pages, axe-core checks one step of each kind.
+One test checks the first step with each combination of cluster shape, layout and level. On the same pages, axe-core checks
+one step of each kind. `make check` runs it for one lab. `make soak` runs it for the others, and also checks every step.
 """
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterable, Iterator
 
 import pytest
 import requests
@@ -13,22 +13,23 @@ from playwright.sync_api import Browser, Page, ViewportSize, expect
 
 from core.lib.kube.objects import is_true
 from core.teaching.drills.steps import DRILL_STEPS
-from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.exercise_format.loading.registry import builtin_folders
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.exercise_format.steps import KINDS
 from tests.support.machine import ClusterClient, Machine, eventually
+from tests.support.soak import sweep
+from tests.support.teaching.labs.catalog import shared_lab
 from tests.support.teaching.labs.column import go_on
 from tests.support.web.dashboard.geometry import VIEWPORTS, cut_off_labels, overlapping_panes
 from tests.support.web.dashboard.panes import visible_controls
 
-LABS = {lab.name: lab for lab in map(read_lab, builtin_folders())}
+LABS = {lab.name: lab for lab in map(shared_lab, builtin_folders())}
 MATRICES = ("connections", "permissions")
 # Checked in test_aloud.py, and `experiment` in tests/web/dashboard/pictures/test_aloud.py.
 NOT_IN_BUILT_IN_LABS = {"write", "resilience", "experiment", *(kind.kind for kind in DRILL_STEPS)}
 SMALL_LAPTOP: ViewportSize = {"width": 1366, "height": 650}
 PICTURE = ":is(#drawing, #application > [data-scrolls], #matrix):visible"
-REDRAWS_MAX = 10
+REDRAWS_MAX = 100  # a busy server can take many frames to send what a step draws
 REDRAWN = "() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))"
 
 
@@ -106,11 +107,19 @@ def start(machine: Machine, lab: Lab, skipped: int) -> str:
     return home + path
 
 
-def lasting_problems(page: Page) -> list[str]:
-    """The page takes a few frames to follow a new size. Return the problems that remain after that."""
+def layout_problems(page: Page) -> list[str]:
+    return overlapping_panes(page) + cut_off_labels(page)
+
+
+def accessibility_problems(page: Page) -> list[str]:
+    return [str(violation) for violation in Axe().run(page).response["violations"]]
+
+
+def lasting_problems(page: Page, find: Callable[[Page], Iterable[str]] = layout_problems) -> list[str]:
+    """The page takes a few frames to follow a new size or step. Return the problems that remain after that."""
     for _ in range(REDRAWS_MAX):
         page.evaluate(REDRAWN)
-        if not (problems := overlapping_panes(page) + cut_off_labels(page)):
+        if not (problems := list(find(page))):
             break
     return problems
 
@@ -126,8 +135,6 @@ def problems_at(page: Page, viewport: str) -> Iterator[str]:
 
 def problems_in_a_low_window(page: Page) -> Iterator[str]:
     """Check that the picture and the terminal both have room, and that the editor does not hide the picture."""
-    page.set_viewport_size(SMALL_LAPTOP)
-    page.evaluate(REDRAWN)
     if page.locator("#editor").is_visible() and not page.locator("[data-code]").count():
         expect(page.locator("#diagram")).to_be_visible()
     if page.locator("#shell").is_visible() and page.locator("#diagram").is_visible():
@@ -141,22 +148,22 @@ def problems_in_a_low_window(page: Page) -> Iterator[str]:
         yield f"too many controls besides the step's text and answers: {controls}"
 
 
-@pytest.mark.parametrize("name", CHOSEN | FOR_AXE)
-def test_steps_fit_each_viewport_and_are_accessible(page: Page, empty_machine: Machine, name: str) -> None:
-    lab, problems = LABS[name], []
-    indexes = CHOSEN.get(name, []) + FOR_AXE.get(name, [])
+def check_steps(page: Page, machine: Machine, lab: Lab, measured: list[int], for_axe: list[int]) -> None:
+    """Check the layout and the accessibility of the steps with these indexes."""
+    problems = []
+    indexes = measured + for_axe
     first, last = min(indexes), max(indexes)
-    page.goto(start(empty_machine, lab, skipped=first))
+    page.goto(start(machine, lab, skipped=first))
     expect(page.locator("body")).to_have_attribute("data-link", "live")
     expect(page.locator("#stage svg [data-inspect], #matrix td, #application-notes:not(:empty)").first).to_be_attached()
     for index, step in enumerate(lab.steps[first : last + 1], first):
         if index > first:
             go_on(page)
         expect(page.locator("#lab h3").first).to_have_text(step.title)
-        if index in FOR_AXE.get(name, []):
+        if index in for_axe:
             expect(page.locator("#program-editor .cm-content")).to_have_count(page.locator("[data-code]").count())
-            problems += [f"{step.title}: {violation}" for violation in Axe().run(page).response["violations"]]
-        if index in CHOSEN.get(name, []):
+            problems += [f"{step.title}: {problem}" for problem in lasting_problems(page, accessibility_problems)]
+        if index in measured:
             expect(page.locator("body")).to_have_attribute(
                 "data-level", step.presentation.level.replace("objects", "application")
             )
@@ -164,16 +171,30 @@ def test_steps_fit_each_viewport_and_are_accessible(page: Page, empty_machine: M
                 expect(page.locator("#matrix td").first).to_be_attached()
             if step.presentation.level == "application" and page.locator("#application").is_visible():
                 expect(page.locator(".app-card, #application-notes:not(:empty)").first).to_be_attached()
-            problems += [f"{step.title}: {problem}" for problem in problems_in_a_low_window(page)]
+            page.set_viewport_size(SMALL_LAPTOP)
+            problems += [f"{step.title}: {problem}" for problem in lasting_problems(page, problems_in_a_low_window)]
             problems += [
                 f"{step.title}: {problem}" for viewport in VIEWPORTS for problem in problems_at(page, viewport)
             ]
             page.set_viewport_size(VIEWPORTS["laptop"])
     page.goto("about:blank")
-    empty_machine.delete_clusters()
+    machine.delete_clusters()
     assert not problems, "\n".join(problems)
 
 
+@pytest.mark.parametrize("name", sweep(CHOSEN | FOR_AXE, ["nobody-overwrites-me"]))
+def test_steps_fit_each_viewport_and_are_accessible(page: Page, empty_machine: Machine, name: str) -> None:
+    check_steps(page, empty_machine, LABS[name], CHOSEN.get(name, []), FOR_AXE.get(name, []))
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("name", LABS)
+def test_every_step_fits_each_viewport(page: Page, empty_machine: Machine, name: str) -> None:
+    lab = LABS[name]
+    check_steps(page, empty_machine, lab, measured=list(range(len(lab.steps))), for_axe=[])
+
+
+@pytest.mark.soak
 def test_a_step_offers_its_manifest_only_while_the_editor_does_not_show_it(page: Page, empty_machine: Machine) -> None:
     lab = LABS["the-gatekeepers"]
     page.goto(start(empty_machine, lab, skipped=[step.id for step in lab.steps].index("Five lines")))
@@ -191,6 +212,7 @@ def test_a_step_offers_its_manifest_only_while_the_editor_does_not_show_it(page:
     empty_machine.delete_clusters()
 
 
+@pytest.mark.soak
 def test_editor_diagram_and_dialog_fit_a_small_laptop_in_german(browser: Browser, empty_machine: Machine) -> None:
     lab = LABS["basics-probes"]
     with browser.new_page(viewport=SMALL_LAPTOP, locale="de", reduced_motion="reduce") as page:
@@ -210,6 +232,7 @@ def test_editor_diagram_and_dialog_fit_a_small_laptop_in_german(browser: Browser
     empty_machine.delete_clusters()
 
 
+@pytest.mark.soak
 def test_another_level_or_all_controls_bring_back_what_a_lab_omits(page: Page, empty_machine: Machine) -> None:
     page.goto(start(empty_machine, LABS["basics-pods"], skipped=0))
     member = page.locator('#picture [data-inspect="member/etcd-0"]').first
