@@ -209,6 +209,7 @@ def test_autoplay_loops_until_you_pause_it(page: Page, folder: Path) -> None:
     assert settled(page) == 1
 
 
+@pytest.mark.soak
 def test_plays_in_a_frame_without_an_address(page: Page, folder: Path) -> None:
     source = escape((folder / "en.html").read_text())
     (folder / "frame.html").write_text(
@@ -264,6 +265,7 @@ def test_long_output_scrolls_and_leaves_room_for_the_diagram(page: Page, folder:
     assert panes.evaluate_all("(panes) => panes.map((pane) => pane.scrollTop)") == [0, 0]
 
 
+@pytest.mark.soak
 def test_print_shrinks_long_output_and_panels(page: Page, folder: Path) -> None:
     page.set_viewport_size({"width": 1366, "height": 650})
     open_scene(page, folder / "long.html", 1)

@@ -1,5 +1,6 @@
 """axe-core finds nothing in the kinds of step that no built-in lab has. `test_geometry.py` checks the others."""
 
+import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, Page, expect
 
@@ -11,6 +12,7 @@ from tests.support.web.dashboard.menus import from_menu
 WRITTEN = "---\nkind: write\ntitle: Explain\nask: Why?\nsetup: '> run 1s'\n---\n![A drawing](a.svg)\n"
 
 
+@pytest.mark.soak
 def test_axe_finds_nothing_in_a_drill(empty_machine: Machine, browser: Browser) -> None:
     empty_machine.manage("drill", "start", "service-unreachable", "--seed", "1")
     page = browser.new_page(viewport={"width": 1280, "height": 800}, reduced_motion="reduce")
@@ -29,6 +31,7 @@ def test_axe_finds_nothing_in_a_drill(empty_machine: Machine, browser: Browser) 
     page.close()
 
 
+@pytest.mark.soak
 def test_a_failed_task_shows_its_feedback_and_what_to_review(empty_machine: Machine, browser: Browser) -> None:
     empty_machine.manage("drill", "start", "save-container-logs", "--seed", "1")
     with browser.new_page(viewport={"width": 1366, "height": 650}, reduced_motion="reduce") as page:
@@ -45,6 +48,7 @@ def check(page: Page) -> None:
     assert found.violations_count == 0, f"{page.url}: {found.response['violations']}"
 
 
+@pytest.mark.soak
 def test_axe_finds_nothing_in_a_resilience_step(empty_machine: Machine, browser: Browser) -> None:
     page = browser.new_page(viewport={"width": 1280, "height": 800}, reduced_motion="reduce")
     page.goto(f"http://127.0.0.1:{empty_machine.port}/drills/")

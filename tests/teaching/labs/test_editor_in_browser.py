@@ -119,6 +119,7 @@ def test_a_draft_can_be_saved_after_a_reload(page: Page) -> None:
     expect(page.locator("#file-editor")).to_contain_text(":q!", timeout=PATIENCE)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("locale", ["de"])  # its texts are longer
 def test_a_make_step_shows_its_manifest_and_each_result_once(page: Page) -> None:
     editor, text = page.locator("#manifest-editor"), page.locator("#manifest-editor .cm-content")

@@ -9,7 +9,6 @@ from django.utils import translation
 from playwright.sync_api import Browser, Page, expect
 
 from core.lib.language import speaking
-from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.exercise_format.loading.registry import builtin_folders
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.exercise_format.model.step import Step
@@ -17,6 +16,8 @@ from core.teaching.parsing.text import html
 from tests.support.axe import violations
 from tests.support.machine import Machine
 from tests.support.manual_pictures.teaching import post
+from tests.support.soak import in_soak
+from tests.support.teaching.labs.catalog import shared_lab
 from tests.support.teaching.labs.column import go_on
 from tests.support.web.dashboard.geometry import VIEWPORTS, cut_off_labels, overlapping_panes
 from tests.support.web.dashboard.scenes.activities import SMALL_LAPTOP
@@ -50,7 +51,9 @@ def longest_questions(language: str) -> list[tuple[Lab, Step]]:
         texts = (step.text, step.question.ask, *step.question.answer.choices.values())
         return sum(len(lab.translations.say(text)) + 40 * (1 + text.count("\n\n")) for text in texts)
 
-    steps = [(lab, step) for lab in map(read_lab, builtin_folders()) for step in lab.steps if hasattr(step, "question")]
+    steps = [
+        (lab, step) for lab in map(shared_lab, builtin_folders()) for step in lab.steps if hasattr(step, "question")
+    ]
     with speaking(language):
         return sorted((pair for pair in steps if pair[1].question.answer.word == "choices"), key=length)[-LONGEST:]
 
@@ -66,7 +69,7 @@ def show(page: Page, lab: Lab, step: Step, place: int, language: str) -> None:
     expect(page.locator("#lab article")).to_have_attribute("data-place", str(place))
 
 
-@pytest.mark.parametrize("language", ["en", "de"])
+@pytest.mark.parametrize("language", [in_soak("en"), "de"])
 def test_the_longest_questions_fit_a_small_laptop(browser: Browser, empty_machine: Machine, language: str) -> None:
     covered = {}
     with lab_page(browser, empty_machine, language) as page:
@@ -78,6 +81,7 @@ def test_the_longest_questions_fit_a_small_laptop(browser: Browser, empty_machin
     assert covered == {}
 
 
+@pytest.mark.soak
 def test_a_dragged_width_stays_and_read_on_covers_nothing(browser: Browser, empty_machine: Machine) -> None:
     with lab_page(browser, empty_machine) as page:
         page.get_by_role("separator", name="Lesson width").press("Home")
@@ -89,7 +93,7 @@ def test_a_dragged_width_stays_and_read_on_covers_nothing(browser: Browser, empt
         assert page.locator("#lab-on").bounding_box()["y"] >= more["y"] + more["height"]
 
 
-@pytest.mark.parametrize("language", ["en", "de"])
+@pytest.mark.parametrize("language", ["en", in_soak("de")])
 def test_title_steps_and_back_stay_in_sight(browser: Browser, empty_machine: Machine, language: str) -> None:
     with lab_page(browser, empty_machine, language) as page:
         expect(page.locator("#lab-back")).to_be_hidden()
@@ -135,6 +139,7 @@ def test_a_command_goes_into_the_terminal_without_running(browser: Browser, empt
         expect(screen).to_contain_text("420")
 
 
+@pytest.mark.soak
 def test_a_phone_shows_all_of_an_inserted_command(browser: Browser, empty_machine: Machine) -> None:
     origin = f"http://127.0.0.1:{empty_machine.port}"
     with browser.new_page(base_url=origin, viewport=VIEWPORTS["phone"]) as page:
@@ -150,6 +155,7 @@ def test_a_phone_shows_all_of_an_inserted_command(browser: Browser, empty_machin
     empty_machine.delete_clusters()
 
 
+@pytest.mark.soak
 def test_inline_commands_keep_their_dashes_and_fit(browser: Browser, empty_machine: Machine) -> None:
     long = "kubectl exec web --container=nginx -- date --file=/a/path/that/is/longer/than/the/narrowest/lesson/pane"
     text = "\n\n".join(f"{'i ' * words}`kubectl exec web -- date` or `{long}`" for words in range(40))

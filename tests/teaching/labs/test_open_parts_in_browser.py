@@ -3,6 +3,7 @@
 from pathlib import Path
 from typing import Any
 
+import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.support.builders import make_pod
@@ -31,9 +32,9 @@ def create_pod(cluster: Any, **options: Any) -> int:
     return cluster.session.post(f"{cluster.url}/api/v1/namespaces/default/pods", json=pod, **options).status_code
 
 
-def test_a_denied_request_ends_with_the_pass_and_with_the_step(machine: Machine, browser: Browser) -> None:
+def test_a_denied_request_ends_with_the_pass_and_with_the_step(empty_machine: Machine, browser: Browser) -> None:
     with browser.new_page(viewport=LAPTOP) as page:
-        cluster = start(machine, page, "denied", "terminal", 1, parts=["apiserver"])
+        cluster = start(empty_machine, page, "denied", "terminal", 1, parts=["apiserver"])
         offer, red_stages = page.locator("#typed-call > span"), page.locator("#picture .stage.wrong")
         assert create_pod(cluster, headers=VISITOR) == 403
         expect(offer).to_have_text("Your API request was denied")
@@ -49,10 +50,11 @@ def test_a_denied_request_ends_with_the_pass_and_with_the_step(machine: Machine,
         expect(red_stages).to_have_count(0, timeout=10_000)  # sooner than the mark expires
 
 
-def test_the_explanation_points_into_the_scheduler_table(machine: Machine, browser: Browser) -> None:
+@pytest.mark.soak
+def test_the_explanation_points_into_the_scheduler_table(empty_machine: Machine, browser: Browser) -> None:
     with browser.new_page(viewport=LAPTOP) as page:
         fields = {"parts": ["scheduler/default/web"], "highlight": ["node/worker-2"]}
-        cluster = start(machine, page, "table", "terminal", 3, **fields)
+        cluster = start(empty_machine, page, "table", "terminal", 3, **fields)
         assert create_pod(cluster) == 201
         expect(page.locator("#explanation aside")).to_be_visible()
 

@@ -10,12 +10,13 @@ from playwright.sync_api import Browser, Locator, Page, expect
 from tests.support.axe import violations
 from tests.support.builders import make_pod
 from tests.support.machine import Machine
+from tests.support.soak import in_soak
 from tests.support.teaching.labs.column import go_on
 from tests.support.teaching.labs.small_lessons import task, write_steps
 from tests.support.teaching.labs.ticks import GIVES_UP_AFTER, WAIT_MAX, Tick, TickObserver
 
 LAPTOP, PHONE = {"width": 1366, "height": 650}, {"width": 390, "height": 844}
-STEPS = 20
+STEPS = 21
 SENTENCE = "This Pod is new."
 LATE_TIMER = 1500  # milliseconds, on a busy machine
 TRACK_SOCKETS = """window.WebSocket = class extends WebSocket {
@@ -33,6 +34,13 @@ INTERRUPTIONS = {
     "collapsed diagram": "document.querySelector('#diagram > .collapse').click()",
     "the past": "history.pushState(null, '', '?at=1'); dispatchEvent(new Event('popstate'))",
 }
+PRESS_AND_RELEASE_THE_RESPONSE = f"""const hint = document.getElementById('lab-hint');
+    hint.dispatchEvent(new PointerEvent('pointerdown', {{ bubbles: true }}));
+    {INTERRUPTIONS["hidden tab"]};
+    setTimeout(() => {{
+      document.body.dataset.keptButton = hint.isConnected;
+      hint.dispatchEvent(new PointerEvent('pointercancel', {{ bubbles: true }}));
+    }})"""
 
 
 class Learner:
@@ -76,18 +84,18 @@ class Learner:
 
 
 @pytest.fixture(scope="module")
-def lab_run(machine: Machine, browser: Browser) -> Iterator[Learner]:
-    (folder := machine.data / "labs" / "upload" / "sequence").mkdir(parents=True)
+def lab_run(empty_machine: Machine, browser: Browser) -> Iterator[Learner]:
+    (folder := empty_machine.data / "labs" / "upload" / "sequence").mkdir(parents=True, exist_ok=True)
     fields = {"highlight": ["pod/default/web-*"], "hints": ["Use kubectl run."], "result": f"{SENTENCE}\n\nIt runs."}
     goals = (f"objects.pods.exists(p, p.metadata.name == 'web-{place}')" for place in range(STEPS))
     write_steps(folder, *(task(goal, **fields) for goal in goals), level="components", layout="diagram", workers=2)
     with browser.new_page(viewport=LAPTOP) as page:
         ticks = TickObserver(page)
         page.add_init_script(TRACK_SOCKETS)
-        page.goto(f"http://127.0.0.1:{machine.port}/labs/")
+        page.goto(f"http://127.0.0.1:{empty_machine.port}/labs/")
         page.locator('form[action$="/sequence/"] button').first.click()
         expect(page.locator("body")).to_have_attribute("data-link", "live")
-        learner = Learner(machine, page, ticks)
+        learner = Learner(empty_machine, page, ticks)
         for name in ("web-a", "web-z"):
             learner.create_pod(name)
         yield learner
@@ -148,6 +156,7 @@ def test_one_explanation_points_at_the_new_pod_and_replays_the_change(learner: L
     expect(page.locator("body")).to_have_attribute("data-was", "false")
 
 
+@pytest.mark.soak
 def test_the_explanation_covers_no_card(learner: Learner) -> None:
     page, callout = learner.page, learner.page.locator("#explanation aside")
     learner.open("application")
@@ -159,6 +168,7 @@ def test_the_explanation_covers_no_card(learner: Learner) -> None:
     assert not any(overlap(callout, card) for card in cards)
 
 
+@pytest.mark.soak
 def test_banners_and_toasts_are_silent_but_a_refusal_is_not(learner: Learner) -> None:
     page, toast = learner.page, learner.page.locator("#said")
 
@@ -185,6 +195,7 @@ def test_banners_and_toasts_are_silent_but_a_refusal_is_not(learner: Learner) ->
     expect(page.locator("#outlook[data-problem]")).to_have_count(0)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("situation", ["slow motion", "paused clock", "reduced motion"])
 def test_the_diagram_catches_up_before_the_tick(learner: Learner, situation: str) -> None:
     learner.page.emulate_media(reduced_motion="reduce" if situation == "reduced motion" else "no-preference")
@@ -200,12 +211,14 @@ def test_the_diagram_catches_up_before_the_tick(learner: Learner, situation: str
     assert tick.waited < WAIT_MAX + LATE_TIMER
 
 
+@pytest.mark.soak
 def test_a_tick_waits_five_seconds_for_a_diagram_that_never_comes(learner: Learner) -> None:
     learner.stall_the_diagram()
     learner.create_pod()
     assert GIVES_UP_AFTER < learner.tick().waited < WAIT_MAX + LATE_TIMER
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("interruption", INTERRUPTIONS)
 def test_a_tick_does_not_wait_for_a_diagram_that_cannot_be_watched(learner: Learner, interruption: str) -> None:
     learner.stall_the_diagram()
@@ -216,6 +229,7 @@ def test_a_tick_does_not_wait_for_a_diagram_that_cannot_be_watched(learner: Lear
     learner.continues()
 
 
+@pytest.mark.soak
 def test_a_phone_has_the_result_in_the_lesson(learner: Learner) -> None:
     learner.stall_the_diagram()
     learner.page.set_viewport_size(PHONE)
@@ -225,7 +239,7 @@ def test_a_phone_has_the_result_in_the_lesson(learner: Learner) -> None:
     expect(learner.page.locator("#step-explanation")).to_be_visible()
 
 
-@pytest.mark.parametrize("script", ["location.reload()", "location.href = document.body.dataset.text"])
+@pytest.mark.parametrize("script", ["location.reload()", in_soak("location.href = document.body.dataset.text")])
 def test_the_grade_does_not_wait(learner: Learner, script: str) -> None:
     learner.stall_the_diagram()
     learner.while_watching(script)
@@ -237,6 +251,7 @@ def test_the_grade_does_not_wait(learner: Learner, script: str) -> None:
     learner.continues()
 
 
+@pytest.mark.soak
 def test_a_held_response_swallows_no_hint_and_does_not_undo_a_skip(learner: Learner) -> None:
     learner.open("internals")
     learner.while_watching("document.getElementById('lab-hint').click()")
@@ -253,3 +268,12 @@ def test_a_held_response_swallows_no_hint_and_does_not_undo_a_skip(learner: Lear
     learner.page.wait_for_timeout(WAIT_MAX)
     assert learner.article.get_attribute("data-place") == following
     assert learner.page.locator("body").get_attribute("data-sequence") is None
+
+
+@pytest.mark.soak
+def test_a_tick_waits_while_a_button_is_pressed(learner: Learner) -> None:
+    learner.stall_the_diagram()
+    learner.while_watching(PRESS_AND_RELEASE_THE_RESPONSE)
+    learner.create_pod()
+    expect(learner.page.locator("body")).to_have_attribute("data-kept-button", "true")
+    learner.tick()

@@ -36,11 +36,11 @@ def check_glossary(page: Page) -> None:
     page.keyboard.press("Escape")
 
 
-def test_program_is_typed_kept_and_run(machine: Machine, browser: Browser) -> None:
+def test_program_is_typed_kept_and_run(empty_machine: Machine, browser: Browser) -> None:
     page = browser.new_page(viewport={"width": 1440, "height": 900}, has_touch=True)
     problems: list[str] = []
     page.on("pageerror", lambda error: problems.append(str(error)))
-    page.goto(f"http://127.0.0.1:{machine.port}/labs/")
+    page.goto(f"http://127.0.0.1:{empty_machine.port}/labs/")
     page.get_by_role("button", name="Start lab: Controllers and desired state").click()
     check_glossary(page)
     title = page.locator("#lab article h3")
@@ -60,6 +60,6 @@ def test_program_is_typed_kept_and_run(machine: Machine, browser: Browser) -> No
     expect(page.locator(".findings .passed")).to_have_count(7)
     with page.expect_download() as file:
         from_menu(page, "Download your work").click()
-    assert "passed" in machine.manage("lab", "grade", str(file.value.path()))
+    assert "passed" in empty_machine.manage("lab", "grade", str(file.value.path()))
     assert not problems
     page.close()

@@ -1,7 +1,7 @@
 """Labs in a real browser, from the home page to the last step, following each lab's `solution.txt`.
 
-`test_catalogue.py` plays all labs in virtual time. A browser adds the widgets and input devices, so CI walks only
-the labs that are needed to use each of them. `make soak` walks all.
+`test_catalogue.py` plays all labs in virtual time. A browser adds the widgets and input devices. `make check` walks
+one lab with a touch screen, and `make soak` walks the others.
 """
 
 from pathlib import Path
@@ -10,12 +10,10 @@ import pytest
 from playwright.sync_api import Browser, expect
 
 from core.simulator.faults import VERBS
-from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.exercise_format.loading.registry import builtin_folders
 from tests.support.machine import Machine
 from tests.support.scenarios import transcript
-from tests.support.soak import sweep
-from tests.support.teaching.labs.catalog import CATALOGUE
+from tests.support.teaching.labs.catalog import CATALOGUE, shared_lab, sweep_of_labs
 from tests.support.teaching.labs.hands import Finger, Keys, Mouse
 from tests.support.teaching.labs.player import Player
 from tests.support.web.dashboard.staging import scripts_held
@@ -32,12 +30,12 @@ WALKED = {
 }
 OWN_KUBECTL = {"05-the-gatekeepers"}
 CONTROLS = {"kubectl": "terminal", "$": "terminal", **dict.fromkeys(VERBS, "fault button"), "hand-back": "card"}
-CHOSEN = [folder for folder in LABS if folder.name in WALKED]
+CASES = sweep_of_labs("03-elections-and-terms")
 
 
 def features(folder: Path) -> set[str]:
     """Return the step kinds, answer widgets and script commands that a lab uses, by the control that runs them."""
-    steps = read_lab(folder).steps
+    steps = shared_lab(folder).steps
     script = transcript.parse((folder / "solution.txt").read_text())
     commands = {exchange.command.split()[0] for exchange in script if exchange.command}
     return {
@@ -53,7 +51,7 @@ def test_walked_labs_use_every_feature_of_the_catalogue() -> None:
     assert set(WALKED.values()) == {Finger, Keys, Mouse}
 
 
-@pytest.mark.parametrize("folder", sweep(LABS, CHOSEN), ids=lambda folder: folder.name)
+@pytest.mark.parametrize("folder", CASES, ids=lambda folder: folder.name)
 def test_lab_is_walked_from_first_to_last_step(empty_machine: Machine, browser: Browser, folder: Path) -> None:
     kind = WALKED.get(folder.name, Mouse)
     empty_machine.delete_clusters()  # those of the earlier labs would slow this one down

@@ -1,5 +1,6 @@
 """A link that you copy from the menu opens the same failure in another browser profile."""
 
+import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, expect
 
@@ -45,6 +46,7 @@ def test_a_copied_link_opens_in_another_profile(empty_machine: Machine, browser:
         expect(page.locator("#incident-list")).to_contain_text("scheduler", timeout=120_000)
 
 
+@pytest.mark.soak
 def test_a_link_opens_a_demo_at_its_scene(empty_machine: Machine, browser: Browser) -> None:
     with browser.new_page(viewport=LAPTOP) as page:
         page.goto(f"http://127.0.0.1:{empty_machine.port}/link/#demo=election&scene=3")
