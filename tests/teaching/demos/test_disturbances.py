@@ -10,6 +10,7 @@ from core.lib.kube.pods import is_ready
 from core.teaching.demos.playback import Playback
 from core.teaching.demos.script_registry import script_named
 from core.teaching.demos.virtual import POLL, DemoCluster
+from tests.support.soak import sweep
 from tests.support.teaching.labs.demo_claims import NAMES, drawn_in, scene_problems
 from tests.support.teaching.labs.playing import settle, shown
 
@@ -59,7 +60,7 @@ def disturb(kind: str, play: Playback, driver: DemoCluster, random: Random) -> N
         assert not play.is_off_script
 
 
-@pytest.mark.parametrize("name", NAMES)
+@pytest.mark.parametrize("name", sweep(NAMES, ["apply", "election"]))
 def test_captions_hold_after_disturbances(name: str) -> None:
     script, drawn, random = script_named(name), drawn_in(name), Random(f"{name} {SEED}")
     plan = list(zip(random.sample(range(len(script.acts)), len(DISTURBANCES)), DISTURBANCES, strict=True))

@@ -19,6 +19,7 @@ from core.teaching.demos.playback import Playback
 from core.teaching.demos.script import parse_script
 from core.teaching.demos.views import start_demo
 from tests.support.machine import eventually
+from tests.support.soak import in_soak
 from tests.support.teaching.labs.playing import settle, shown
 from tests.support.teaching.labs.script_lines import demo_text
 from tests.support.teaching.labs.words import PlayedWorld
@@ -243,7 +244,7 @@ def test_error_in_a_transaction_releases_the_claim():
     assert (play.row.act, play.is_waiting) == (0, False)
 
 
-@pytest.mark.parametrize("seed", [1, 2])
+@pytest.mark.parametrize("seed", [1, in_soak(2)])
 def test_each_line_takes_effect_once_after_random_moves_and_crashes(seed):
     (play, driver), rng = begin(), random.Random(seed)
     for _ in range(12):

@@ -83,6 +83,7 @@ def test_node_pool_in_the_script_is_not_listed_as_omitted():
     assert omissions(response) == []
 
 
+@pytest.mark.soak
 def test_only_a_command_that_failed_becomes_a_failing_scene(client, tmp_path):
     world = World(members=1, workers=0)
     with learner_at(world) as shell:
@@ -196,7 +197,7 @@ def random_session(random):
         yield name, command and f"true n{number}; {command}"
 
 
-@pytest.mark.parametrize("seed", cases(2, 40))
+@pytest.mark.parametrize("seed", cases(1, 40))
 def test_each_command_of_a_random_session_keeps_its_result_or_is_listed(client, tmp_path, seed):
     world, statuses = World(members=1, workers=0), {}
     with learner_at(world) as shell:

@@ -30,6 +30,7 @@ def last_choice(world, role):
     return (work.items or work.others)[0].choices[-1].action
 
 
+@pytest.mark.soak
 def test_script_repeats_the_actions_with_the_pods_of_its_own_cluster(client, tmp_path):
     world = World(members=1, workers=2, seed=7)
     kubectl(world, "create deployment web --image=nginx:1.27 --replicas=0")

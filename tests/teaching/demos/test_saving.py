@@ -122,6 +122,7 @@ def test_script_has_only_your_commands_since_the_reset(client, tmp_path, django_
     assert [output for _, output in played(response, tmp_path)] == ["kept"]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("has_checkpoint", [True, False])
 def test_healthy_kubeadm_cluster_needs_no_set_up(client, has_checkpoint):
     world = World(members=1, workers=1, layout="kubeadm", profile="classroom")
@@ -218,6 +219,7 @@ def test_script_is_shortened_to_the_limits(monkeypatch, module, limit, value):
     assert "kubectl run last …: the demo would be too long" in script.decode()
 
 
+@pytest.mark.soak
 def test_script_has_no_needless_variable_or_scene(client, tmp_path):
     world = World(members=3, workers=2)
     kubectl(world, "create deployment web --image=nginx:1.27 --replicas=2")

@@ -1,4 +1,7 @@
-"""Every lab that ships: its solution gets through, and each wrong way is stopped by the clause it breaks."""
+"""Every lab that ships: its solution gets through, and each wrong way is stopped by the clause it breaks.
+
+`make check` plays every solution, and the mistakes of one lab. `make soak` plays the other mistakes.
+"""
 
 import io
 import re
@@ -9,26 +12,26 @@ from functools import partial
 from pathlib import Path
 
 import pytest
+from _pytest.mark import ParameterSet
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.notices.table import notices_of
 from core.journal.traffic import counted_between
 from core.teaching.authoring.solutions.incident_log import IncidentLog
-from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.exercise_format.loading.registry import builtin_folders
 from core.teaching.runs.grading import grade
 from core.web.dashboard.application.objects import BOXES
 from tests.support.scenarios import transcript
+from tests.support.soak import in_soak
 from tests.support.teaching.labs import words
-from tests.support.teaching.labs.catalog import ALL_SCRIPTS, SERVER_SCRIPTS
+from tests.support.teaching.labs.catalog import ALL_SCRIPTS, SERVER_SCRIPTS, shared_lab, sweep_of_labs
 from tests.support.teaching.labs.onlooker import Onlooker
 from tests.support.teaching.labs.pictures import Pictures
 from tests.support.web.dashboard.cluster_picture import CLUSTER_LEVELS, picture_of, problems_of
 from tests.support.web.dashboard.demo import moment_of
 
 SCRIPTS = [path for path in ALL_SCRIPTS if path not in SERVER_SCRIPTS]
-NEEDS_NODE = [pytest.mark.system]  # to lay out the pictures
-CASES = [pytest.param(path, marks=NEEDS_NODE if path.stem == "solution" else []) for path in SCRIPTS]
+LAB_WITH_CHECKED_MISTAKES = "03-elections-and-terms"
 RESOURCES = {
     "pod": "pods",
     "scheduler": "pods",
@@ -42,8 +45,18 @@ INTENDED_NOTICES: dict[str, set[tuple[str, str]]] = {}
 """The kind and subject of each notice that a lab's solution raises on purpose, by lab."""
 
 
+def case_of(path: Path) -> ParameterSet:
+    if path.stem == "solution":
+        return pytest.param(path, marks=pytest.mark.system)  # Node.js lays out the pictures
+    if path.parent.name == LAB_WITH_CHECKED_MISTAKES:
+        return pytest.param(path)
+    return in_soak(path)
+
+
 @pytest.mark.django_db(transaction=True)
-@pytest.mark.parametrize("path", CASES, ids=lambda path: f"{path.parent.name}-{path.stem}")
+@pytest.mark.parametrize(
+    "path", [case_of(path) for path in SCRIPTS], ids=lambda path: f"{path.parent.name}-{path.stem}"
+)
 def test_script(path: Path, rewrite: bool, monkeypatch: pytest.MonkeyPatch) -> None:
     desk = words.Desk(path.parent)
     onlooker = Onlooker(desk, monkeypatch)
@@ -84,7 +97,9 @@ def test_script(path: Path, rewrite: bool, monkeypatch: pytest.MonkeyPatch) -> N
         assert onlooker.problems() == []
         assert [warning for log in incident_logs for warning in log.warnings()] == []
         assert_graded_alike(desk)
-        assert [*pictures.problems(), *problems_of(cluster_pictures)] == []
+        assert pictures.problems() == []
+        if cluster_pictures:
+            assert problems_of(cluster_pictures) == []
     elif path.stem.startswith("recover-"):
         assert any(output[:1] == ["not yet"] for output in outputs), "the mistake leaves the step open"
         assert outputs[-1][0] == "passed", "the student can pass without starting over"
@@ -109,13 +124,13 @@ def view_of(desk: words.Desk) -> ClusterView:
 
 @pytest.mark.parametrize("folder", builtin_folders(), ids=lambda folder: folder.name)
 def test_no_step_uses_the_earlier_name_of_the_application_view(folder: Path) -> None:
-    assert "objects" not in {step.presentation.level for step in read_lab(folder).steps}
+    assert "objects" not in {step.presentation.level for step in shared_lab(folder).steps}
 
 
 @pytest.mark.parametrize("folder", builtin_folders(), ids=lambda folder: folder.name)
 def test_no_lab_expects_everything_of_a_kind_to_fail(folder: Path) -> None:
     """Only the members of etcd need a wildcard, because any of them can be the leader."""
-    lab = read_lab(folder)
+    lab = shared_lab(folder)
     declared = [*lab.expected_failures, *(each for step in lab.steps for each in step.expected_failures)]
     assert {each for each in declared if each.endswith("/*") or each in BOXES} <= {"member/*"}
 
@@ -128,7 +143,7 @@ def assert_nothing_is_ticked(desk: words.Desk) -> None:
 
 
 @pytest.mark.django_db(transaction=True)
-@pytest.mark.parametrize("folder", builtin_folders(), ids=lambda folder: folder.name)
+@pytest.mark.parametrize("folder", sweep_of_labs("basics-pods", "06-five-wanted"), ids=lambda folder: folder.name)
 def test_skipping_steps_ticks_no_goal(folder: Path) -> None:
     with closing(words.Desk(folder)) as desk:
         words.begin(desk, [], "")

@@ -14,8 +14,9 @@ from core.terminal.kubectl.cli.grammar import parse_command
 from core.terminal.kubectl.cli.line import read
 from core.terminal.kubectl.cli.main import LOCAL
 from core.terminal.kubectl.cli.verbs.table import perform
+from tests.support.soak import sweep
 from tests.support.teaching.labs import words
-from tests.support.teaching.labs.catalog import CATALOGUE
+from tests.support.teaching.labs.catalog import CATALOGUE, shared_lab
 from tests.support.web.dashboard.hand import client_of, kubectl
 from tests.support.world import World
 
@@ -63,7 +64,7 @@ def test_commands_are_found_with_the_text_that_belongs_to_them() -> None:
 def test_built_in_kubectl_has_every_verb_and_flag_of_the_lessons() -> None:
     client = client_of(World(workers=0))
     assert invocations("get pods -o yaml | grep x | kubectl apply -f - > out") == ["get pods -o yaml", "apply -f -"]
-    for step in (step for folder in builtin_folders() for step in read_lab(folder).steps):
+    for step in (step for folder in builtin_folders() for step in shared_lab(folder).steps):
         for arguments in (each for command in (*named(step), *typed(step)) for each in invocations(command)):
             command = parse_command(*read(arguments))
             if command.verb.partition(" ")[0] not in LOCAL:  # those work on files, so the solutions run them
@@ -83,12 +84,12 @@ def needs_shell(folder: Path) -> bool:
 
 # The commands of the basic labs, and of those that need a shell, depend on the student's files and edits. Their solutions
 # run them in a shell.
+WITHOUT_SHELL = [one for one in builtin_folders() if not (one.name.startswith("basics-") or needs_shell(one))]
+CHECKED = [CATALOGUE / "05-the-gatekeepers"]
+
+
 @pytest.mark.django_db(transaction=True)
-@pytest.mark.parametrize(
-    "folder",
-    [one for one in builtin_folders() if not (one.name.startswith("basics-") or needs_shell(one))],
-    ids=lambda folder: folder.name,
-)
+@pytest.mark.parametrize("folder", sweep(WITHOUT_SHELL, CHECKED), ids=lambda folder: folder.name)
 def test_every_command_of_a_lesson_is_built_in(folder: Path) -> None:
     with closing(words.Desk(folder)) as desk:
         words.begin(desk, [], "")

@@ -12,17 +12,21 @@ from core.teaching.goals.advice.routes import ingress_rules
 from core.teaching.goals.advice.schedules import meaning_of
 from core.teaching.labs import step_state
 from core.teaching.labs.feedback import without_answers
+from tests.support.soak import sweep
 from tests.support.teaching.labs.detour_feedback import read_detours, report
 from tests.support.teaching.labs.small_lessons import general_feedback, played, shown, task, write_steps
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
 DETOURS = read_detours(Path(__file__).with_name("detours.yaml"))
+CHECKED_NAMES = ("no password", "policy opens service port", "wrong component", "docker", "not applied", "one link")
+"""`make check` plays three detours whose feedback must hide something, and one each about a command, a file and etcd."""
+CHECKED = [detour for detour in DETOURS if detour.name in CHECKED_NAMES]
 READY = "objects.pods.exists(p, p.metadata.name == 'web' && p.status.containerStatuses[0].ready)"
 BAD_IMAGE = "kubectl run web --image=nginx:1.72", "run 10s"
 
 
-@pytest.mark.parametrize("detour", DETOURS, ids=lambda each: f"{each.lab}: {each.name}")
+@pytest.mark.parametrize("detour", sweep(DETOURS, CHECKED), ids=lambda each: f"{each.lab}: {each.name}")
 def test_detour_gets_a_reason(detour):
     with general_feedback() as withheld:
         feedback = "\n".join(report(detour))

@@ -8,7 +8,7 @@ import pytest
 from core.teaching.authoring.solutions.proofs import read_solution
 from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.runs import prepared_state
-from tests.support.soak import cases
+from tests.support.soak import cases, sweep
 from tests.support.teaching.labs.catalog import CATALOGUE
 from tests.support.teaching.labs.detours import DETOURS, DetourRun
 from tests.support.teaching.labs.virtual_learner import VirtualLearner
@@ -16,6 +16,7 @@ from tests.support.teaching.labs.virtual_learner import VirtualLearner
 pytestmark = pytest.mark.django_db(transaction=True)
 
 FOLDERS = sorted(card.parent for card in CATALOGUE.glob("*/lab.yaml") if "\nprepare: true" in f"\n{card.read_text()}")
+CHECKED = [CATALOGUE / "basics-namespaces"]  # it has goals about both objects and files
 
 
 def play(client, monkeypatch, folder, seed, choose_detours):
@@ -32,9 +33,9 @@ def play(client, monkeypatch, folder, seed, choose_detours):
 
 
 @pytest.mark.parametrize("seed", cases(1, 6))
-@pytest.mark.parametrize("folder", FOLDERS, ids=lambda folder: folder.name)
+@pytest.mark.parametrize("folder", sweep(FOLDERS, CHECKED), ids=lambda folder: folder.name)
 def test_lab_survives_detours(client, monkeypatch, folder, seed):
-    """The first seed takes two detours, and those of `make soak` take all."""
+    """The first seed takes two detours, and the others take all."""
     play(client, monkeypatch, folder, seed, lambda random: random.sample(DETOURS, len(DETOURS) if seed else 2))
 
 

@@ -11,12 +11,14 @@ from core.teaching.demos.virtual import DemoFailed, VirtualDemo
 from core.teaching.drills.script import read_scripts
 from core.teaching.drills.worked_repair import worked_repair
 from core.terminal.workstation import script_shell
+from tests.support.soak import in_soak
 from tests.support.teaching.labs.script_lines import FAILING, PASSING, demo_text
 from tests.support.teaching.labs.solved_lab import CARD, write_lab
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
 STEP = "---\nkind: explain\ntitle: Read\n{}---\nText.\n"
+CHECKED_EVERYWHERE = ("variables and cd", "a name in input", "kubectl waits", "wrong output", "a mistyped word")
 
 
 def lab_problems(folder):
@@ -41,18 +43,25 @@ def in_demo(folder, lines):
     return ""
 
 
-everywhere = pytest.mark.parametrize("problems", [in_setup, in_solution, in_demo])
+def everywhere(names):
+    """Return a case for each name in each kind of script. `make check` runs all in a demo, and a few in the others."""
+    cases = []
+    for name in names:
+        for problems in (in_setup, in_solution, in_demo):
+            is_checked = problems is in_demo or name in CHECKED_EVERYWHERE
+            case = pytest.param if is_checked else in_soak
+            cases.append(case(name, problems))
+    return cases
 
 
-@everywhere
-@pytest.mark.parametrize("lines", PASSING.values(), ids=PASSING)
-def test_line_works(tmp_path, problems, lines):
-    assert problems(tmp_path, lines) == ""
+@pytest.mark.parametrize(("name", "problems"), everywhere(PASSING))
+def test_line_works(tmp_path, name, problems):
+    assert problems(tmp_path, PASSING[name]) == ""
 
 
-@everywhere
-@pytest.mark.parametrize(("lines", "message"), FAILING.values(), ids=FAILING)
-def test_line_fails(tmp_path, problems, lines, message):
+@pytest.mark.parametrize(("name", "problems"), everywhere(FAILING))
+def test_line_fails(tmp_path, name, problems):
+    lines, message = FAILING[name]
     found = problems(tmp_path, lines)
     assert found.startswith(("lesson.md:5: ", "solution.txt:1: ", "a.txt:6: scene 1: "))
     assert message in found

@@ -29,6 +29,7 @@ from core.terminal.workstation.home import OWN_DIRECTORY
 from core.terminal.workstation.task_files import learner_files, learner_home
 from core.web.dashboard.actions import put_back
 from core.web.dashboard.gallery import furnish
+from tests.support.soak import in_soak
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.classroom.submissions import hand_in, review
 from tests.support.teaching.labs.custom_lab import CARD, Learner, home, write_lab
@@ -264,10 +265,10 @@ def test_questions_see_the_replayed_history_but_get_no_answers(start, guess):
     ("step", "shown", "answer"),
     [
         (COUNT, "1 writes", "1"),
-        (NAME, "kine", "kine"),
-        (ORDER, "One → Two", "a b"),
+        in_soak(NAME, "kine", "kine"),
+        in_soak(ORDER, "One → Two", "a b"),
         (FIND, "<strong>scheduler", "scheduler"),
-        (BUILD, "return None", "def reconcile(key, api): pass"),
+        in_soak(BUILD, "return None", "def reconcile(key, api): pass"),
     ],
     ids=["observe", "write", "order", "diagnose", "build"],
 )
@@ -287,7 +288,7 @@ def test_revealed_answer_earns_nothing_and_the_lab_can_end(start, step, shown, a
 
 
 @pytest.mark.parametrize("is_hidden", [False, True])
-@pytest.mark.parametrize("before", [(), (PAUSE,)], ids=["first", "second"])
+@pytest.mark.parametrize("before", [in_soak(()), (PAUSE,)], ids=["first", "second"])
 def test_setup_runs_once_and_a_hidden_one_leaves_no_history(start, before, is_hidden):
     learner = start(*before, PLANT.replace("setup:", f"hide_setup: {is_hidden}\nsetup:"), COUNT)
     if before:
@@ -454,7 +455,7 @@ def pass_pause(learner):
     learner.column()
 
 
-@pytest.mark.parametrize("is_supplied", [False, True])
+@pytest.mark.parametrize("is_supplied", [in_soak(False), True])
 @pytest.mark.parametrize("way_back", ["over", "checkpoint", "working state"])
 def test_reset_does_not_pass_a_task_that_undoes_another(start, is_supplied, way_back):
     learner = start(PAUSE, RESUME)

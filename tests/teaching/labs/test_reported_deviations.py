@@ -7,6 +7,7 @@ from core.teaching.exercise_format.loading.loader import lab_name
 from core.teaching.exercise_format.loading.registry import builtin_folders
 from core.teaching.runs.untested import experiment_of, untested_predictions
 from core.teaching.scripts.scenario import Exchange
+from tests.support.soak import sweep
 from tests.support.teaching.labs.detours import commands_by_step
 from tests.support.teaching.labs.small_lessons import played
 
@@ -99,9 +100,10 @@ CASES = [  # the lab, the number of the prediction's step, a part of the report,
     ("operations-slow-disks", 7, "of a follower", "slow A-FOLLOWER 5s"),
     ("operations-static-pods", 5, "still running", "kubectl run ordinary --image=nginx"),
 ]
+CHECKED = [case for case in CASES if case[0] in ("who-talks-to-etcd", "from-bind-to-running")]
 
 
-@pytest.mark.parametrize("case", CASES, ids=lambda case: f"{case[0]}-{case[1]}-{case[2]}")
+@pytest.mark.parametrize("case", sweep(CASES, CHECKED), ids=lambda case: f"{case[0]}-{case[1]}-{case[2]}")
 def test_another_action_gets_a_report_and_no_verdict(case):
     name, number, expected, *commands = case
     with played(FOLDERS[name]) as player:

@@ -9,18 +9,19 @@ import pytest
 
 from core.teaching.authoring.predictions import prediction_warnings
 from core.teaching.authoring.solutions.proofs import read_solution
-from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.exercise_format.loading.registry import builtin_folders
 from core.teaching.exercise_format.steps import Predict
 from core.teaching.runs.untested import experiment_of, untested_predictions
 from core.teaching.scripts.scenario import Exchange
 from core.teaching.scripts.virtual_cluster import ScriptFailed
-from tests.support.teaching.labs.catalog import SERVER_SCRIPTS, TESTED_BY_THE_LAB
+from tests.support.teaching.labs.catalog import SERVER_SCRIPTS, TESTED_BY_THE_LAB, shared_lab, sweep_of_labs
 from tests.support.teaching.labs.detours import commands_by_step, word_of
 from tests.support.teaching.labs.small_lessons import played
 
 DONE_LATER = {("who-talks-to-etcd", "Who will write the pods?"): "challenge"}
 """A prediction → the later step whose commands or set-up do the same experiment."""
+CASES = sweep_of_labs("01-who-talks-to-etcd", "11-one-packet", "basics-pods")
+"""`make check` plays the labs with an exception, and one without."""
 
 
 def commands_without_experiments(folder, lab):
@@ -35,7 +36,7 @@ def commands_without_experiments(folder, lab):
 
 
 @pytest.mark.django_db(transaction=True)
-@pytest.mark.parametrize("folder", builtin_folders(), ids=lambda folder: folder.name)
+@pytest.mark.parametrize("folder", CASES, ids=lambda folder: folder.name)
 def test_a_skipped_experiment_gets_no_verdict(folder):
     verdicts, untested = {}, set()
     with played(folder) as player:
@@ -57,4 +58,4 @@ def test_a_skipped_experiment_gets_no_verdict(folder):
 
 @pytest.mark.parametrize("folder", builtin_folders(), ids=lambda folder: folder.name)
 def test_a_constant_answer_has_an_experiment(folder):
-    assert prediction_warnings(read_lab(folder)) == []
+    assert prediction_warnings(shared_lab(folder)) == []

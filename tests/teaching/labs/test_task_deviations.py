@@ -6,12 +6,12 @@ from unittest.mock import Mock
 import pytest
 
 from core.lib.kube import unreadable
-from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.exercise_format.loading.registry import builtin_folders
 from core.teaching.exercise_format.steps import ActStep
 from core.teaching.labs import step_state
 from core.teaching.labs.feedback import without_answers
 from tests.support.soak import sweep
+from tests.support.teaching.labs.catalog import shared_lab
 from tests.support.teaching.labs.detour_feedback import read_detours, report
 from tests.support.teaching.labs.small_lessons import played, shown, task, write_steps
 
@@ -19,7 +19,7 @@ pytestmark = pytest.mark.django_db(transaction=True)
 
 FILES = sorted(Path(__file__).with_name("deviations").glob("*.yaml"))
 DETOURS = [detour for path in FILES for detour in read_detours(path)]
-PLAYED = sweep(DETOURS, DETOURS[::10])
+PLAYED = sweep(DETOURS, [detour for detour in DETOURS if detour.lab == "intro-how-kubernetes-works"][:3])
 
 HAS_DEPLOYMENT = "objects.deployments.size() == 1"
 BARE_POD = {"that": "objects.pods.exists(p, !has(p.metadata.ownerReferences))", "say": "Nothing manages your Pod."}
@@ -66,7 +66,7 @@ def test_an_entry_about_components_costs_no_polling_before_a_fault(tmp_path):
 @pytest.mark.quick
 def test_each_built_in_entry_has_a_detour():
     for folder in builtin_folders():
-        for step in (each for each in read_lab(folder).steps if isinstance(each, ActStep)):
+        for step in (each for each in shared_lab(folder).steps if isinstance(each, ActStep)):
             parts = [each.shows for each in DETOURS if (each.lab, each.step) == (folder.name, step.id) and each.shows]
             untested = [entry.say for entry in step.instead if not any(part in entry.say for part in parts)]
             assert untested == [], f"{folder.name}: {step.id}"

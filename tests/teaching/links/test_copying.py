@@ -21,6 +21,7 @@ from core.teaching.links.timeline import Step, with_waits
 from core.teaching.links.trial import copy_of, state_for_copy
 from core.teaching.scripts.script import read_script
 from core.teaching.scripts.virtual_cluster import START, VirtualCluster
+from tests.support.soak import cases
 from tests.support.teaching.classroom.people import student_in
 from tests.support.world import World
 
@@ -143,7 +144,7 @@ def assert_same_incidents(original):
     return copy
 
 
-@pytest.mark.parametrize("seed", range(20))
+@pytest.mark.parametrize("seed", cases(2, 20))
 def test_a_link_gives_the_same_incidents_in_a_new_cluster(seed):
     random = Random(seed)
     mistake, fault = MISTAKES[seed % len(MISTAKES)], FAULTS[seed % len(FAULTS)]
