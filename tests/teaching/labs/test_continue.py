@@ -20,6 +20,7 @@ from core.teaching.scripts import checks
 from core.teaching.scripts import jobs as runner_jobs
 from core.teaching.topics.topics import topics
 from core.web.common.access.visitor import Visitor
+from tests.support.soak import in_soak
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.classroom.topics import assign
 from tests.support.teaching.labs.drills.exams import fail
@@ -44,7 +45,7 @@ def passed_steps(name):
     return {step.id: {"passed": 1.0} for step in lab_named(name).steps}
 
 
-@pytest.mark.parametrize(("who", "ending"), [("local", "debrief"), ("user", "check"), ("student", "debrief")])
+@pytest.mark.parametrize(("who", "ending"), [in_soak("local", "debrief"), ("user", "check"), ("student", "debrief")])
 def test_continue_leads_through_three_topics(client, settings, monkeypatch, who, ending):
     monkeypatch.setattr(jobs, "set_up", lambda drill: broken_cluster())
     monkeypatch.setattr(jobs, "judge", lambda *_: Verdict())

@@ -69,7 +69,8 @@ def show(page: Page, lab: Lab, step: Step, place: int, language: str) -> None:
     expect(page.locator("#lab article")).to_have_attribute("data-place", str(place))
 
 
-@pytest.mark.parametrize("language", [in_soak("en"), "de"])
+@pytest.mark.soak
+@pytest.mark.parametrize("language", ["en", "de"])
 def test_the_longest_questions_fit_a_small_laptop(browser: Browser, empty_machine: Machine, language: str) -> None:
     covered = {}
     with lab_page(browser, empty_machine, language) as page:
@@ -81,7 +82,6 @@ def test_the_longest_questions_fit_a_small_laptop(browser: Browser, empty_machin
     assert covered == {}
 
 
-@pytest.mark.soak
 def test_a_dragged_width_stays_and_read_on_covers_nothing(browser: Browser, empty_machine: Machine) -> None:
     with lab_page(browser, empty_machine) as page:
         page.get_by_role("separator", name="Lesson width").press("Home")

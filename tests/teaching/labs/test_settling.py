@@ -13,6 +13,7 @@ from core.teaching.expressions.cel_context import mark
 from core.teaching.scripts.settling import SETTLE_MAX, is_settled
 from core.teaching.scripts.virtual_cluster import START
 from core.terminal.kubectl.manifest.resources import requests_for
+from tests.support.soak import sweep
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -73,6 +74,17 @@ CASES = {  # the commands, the most seconds after the last one, and a command wi
     "liveness": ([pod_with("livenessProbe"), BREAK], 75, PODS, "1/1 +Running +1 "),
     "load": ([AUTOSCALE, "kubectl annotate svc web cluster-viz.dev/users=200"], 60, "kubectl get deploy", "3/3"),
 }
+CHECKED = (
+    "rollout",
+    "crash",
+    "deletion",
+    "job",
+    "terminated node",
+    "late ConfigMap",
+    "no controllers",
+    "no API server",
+)
+"""`make check` runs these cases, which have different reasons to wait or to stop waiting."""
 
 
 @pytest.fixture
@@ -96,8 +108,9 @@ def seconds_to_settle(cluster: DemoCluster, command: str) -> int:
     pytest.fail(f"the cluster did not settle after {command}")
 
 
-@pytest.mark.parametrize(("commands", "most", "check", "pattern"), CASES.values(), ids=list(CASES))
-def test_waits_for_the_effect(cluster: DemoCluster, commands: list[str], most: int, check: str, pattern: str) -> None:
+@pytest.mark.parametrize("name", sweep(CASES, CHECKED))
+def test_waits_for_the_effect(cluster: DemoCluster, name: str) -> None:
+    commands, most, check, pattern = CASES[name]
     waits = [seconds_to_settle(cluster, command) for command in commands]
     output = cluster.shell(check).output
     assert re.search(pattern, output), output
