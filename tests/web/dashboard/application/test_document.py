@@ -23,6 +23,7 @@ from core.web.dashboard.inspect.panel_access import as_seen
 from core.web.dashboard.recording.page import content_of
 from core.web.dashboard.recording.period import period_of
 from tests.support.kinds import examples, row_of
+from tests.support.soak import sweep
 from tests.support.teaching.labs.catalog import CATALOGUE
 from tests.support.teaching.labs.pictures import Pictures, text_of
 from tests.support.upgrade.clusters import run
@@ -280,7 +281,7 @@ class WithPods:
         return self.pods if resource == "pods" else self.objects.all(resource, namespace)
 
 
-@pytest.mark.parametrize("has_owner", [True, False])
+@pytest.mark.parametrize("has_owner", sweep([True, False], checked=[True]))
 def test_a_thousand_pods_fold_and_the_failed_one_stays_in_sight(world, has_owner):
     view = ClusterView.of(world.cluster)
     pods = [clone(view.objects.all("pods", "default")[0]) for _ in range(1000)]
