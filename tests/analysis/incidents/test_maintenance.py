@@ -10,13 +10,14 @@ from core.web.dashboard.outlook import outlook_of
 from tests.support.linux.programs.control_plane.static_pods import MANIFESTS, NODE, renew, run
 from tests.support.linux.programs.node.shell import on_node
 from tests.support.traffic.clusters import view_of
-from tests.support.world import World
+from tests.support.world import World, played_once
 
 pytestmark = pytest.mark.django_db
 
 PROXY = "component/kube-proxy/worker-1"
 
 
+@played_once
 def kubeadm_world():
     world = World(profile="classroom", layout="kubeadm", members=1, workers=1)
     world.run(70)

@@ -30,13 +30,13 @@ from core.simulator.faults import act
 from tests.support.builders import make_pod
 from tests.support.kubernetes.controllers.workloads.autoscalers import make_hpa
 from tests.support.machine import ROOT
-from tests.support.world import World
+from tests.support.world import World, played_once
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
 
-@pytest.fixture
-def world():
+@played_once
+def troubled():
     """With something in every part: a fault, a pod that runs, one that cannot, and a member that is down."""
     world = World(workers=2)
     world.create("pods", make_pod("web").obj())
@@ -45,6 +45,12 @@ def world():
     act(world.cluster, "kill", "etcd-2", now=world.clock.now)
     act(world.cluster, "partition", "node/worker-2", "apiserver", now=world.clock.now)
     world.run(2)
+    return world
+
+
+@pytest.fixture
+def world():
+    world = troubled()
     Cluster.objects.filter(pk=world.cluster.pk).update(clock_base=world.now, paused=True)
     return world
 

@@ -16,7 +16,7 @@ from core.simulator.engine.injection import chaos
 from core.simulator.engine.lifecycle import checkpoint
 from core.simulator.faults import NothingToDo, act
 from tests.support.analysis.incidents.predictions import last_estimate
-from tests.support.world import World
+from tests.support.world import World, played_once
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -28,13 +28,19 @@ FAULTS = [
 ]
 
 
-@pytest.fixture
-def world() -> World:
+@played_once
+def demo_cluster() -> World:
     """The demo cluster after two minutes, between two heartbeats."""
     world = World(profile="classroom")
     world.create("deployments.apps", demo.deployment())
     world.create("services", demo.service())
     world.run(127.3)
+    return world
+
+
+@pytest.fixture
+def world() -> World:
+    world = demo_cluster()
     Cluster.objects.filter(pk=world.cluster.pk).update(watched_until=world.now + 10_000)
     return world
 

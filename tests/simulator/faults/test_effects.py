@@ -17,7 +17,7 @@ from core.simulator.faults import act
 from core.simulator.faults.verbs import TABLE
 from core.teaching.attribution.teacher_faults import TeacherFaults
 from core.web.dashboard.feed.timeline import timeline
-from tests.support.world import World
+from tests.support.world import World, played_once
 
 pytestmark = pytest.mark.django_db
 
@@ -81,14 +81,20 @@ def state(world):
     )
 
 
-@pytest.mark.parametrize(("kind", "verb"), [(kind, verb) for kind, verbs in TABLE.items() for verb in verbs])
-def test_effects(kind, verb):
+@played_once
+def cluster_for(kind):
     world = World(members=3, workers=1, options=ClusterOptions(autoscale=(1, 2) if kind == "nodepool" else None))
     world.run(2)
     if kind == "pod":
         spec = {"containers": [{"name": "web", "image": "nginx"}]}
         world.create("pods", {"metadata": {"name": "web", "namespace": "default"}, "spec": spec})
         world.run(20)
+    return world
+
+
+@pytest.mark.parametrize(("kind", "verb"), [(kind, verb) for kind, verbs in TABLE.items() for verb in verbs])
+def test_effects(kind, verb):
+    world = cluster_for(kind)
     leader = cluster_status(world.cluster)["etcd"]["leader"]
     target = TARGETS[kind].format(follower="etcd-1" if leader == "etcd-0" else "etcd-0")
     peer = leader if kind in ("member", "etcd") else "apiserver"
