@@ -152,7 +152,9 @@ def test_a_failed_lookup_leads_to_coredns():
     kubectl(world := running("shop", "kubeadm"), "scale -n kube-system deployment coredns --replicas=0")
     world.run(45)
     assert causes(world) == ["update Deployment coredns"]
-    assert "Deployment kube-system/coredns" in why(world, "service/storefront")
+    text = why(world, "service/storefront")
+    assert "Deployment kube-system/coredns" in text
+    assert "coredns is scaled to 0 replicas" in text
 
 
 def test_a_failed_lookup_leads_to_the_policy_that_blocks_dns():

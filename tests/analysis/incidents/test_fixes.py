@@ -3,6 +3,7 @@
 import json
 from base64 import b64encode
 from dataclasses import replace
+from functools import partial
 from io import StringIO
 
 import pytest
@@ -54,18 +55,18 @@ def test_why_prints_the_fix_and_changes_nothing():
     assert Cluster.objects.get().revision == revision
 
 
-@pytest.mark.parametrize("error", [NotAuthorized, Forbidden])
-def test_a_fix_is_refused_before_any_write(error):
+def test_a_fix_is_refused_before_any_write():
     world = play(base(), *cases.TWO_FAULTS, 30)
     fix, send = result_in(world).fix, client_of(world).send
 
-    def without_permission(request):
+    def without_permission(error, request):
         if request.verb == "patch" and request.resource == fix.edits[-1].resource:
             raise error("forbidden")
         return send(request)
 
-    with pytest.raises(error):
-        apply_fix(fix, without_permission)
+    for error in (NotAuthorized, Forbidden):
+        with pytest.raises(error):
+            apply_fix(fix, partial(without_permission, error))
     play(world, f"annotate {fix.edits[-1].resource} web a=b")
     with pytest.raises(NothingToDo, match="has changed since"):
         apply_fix(fix, send)

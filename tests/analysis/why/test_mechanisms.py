@@ -48,12 +48,6 @@ def test_an_autoscaler_names_the_write_that_overrode_it():
     assert causes(world) == []
 
 
-def test_a_failed_lookup_is_explained_by_the_name_server():
-    kubectl(world := running("shop", "kubeadm"), "scale -n kube-system deployment coredns --replicas=0")
-    world.run(45)
-    assert "coredns is scaled to 0 replicas" in why(world, "service/storefront")
-
-
 @pytest.mark.parametrize(("namespace", "direction"), [("default", "Egress"), ("kube-system", "Ingress")])
 def test_a_failed_lookup_is_explained_by_the_policy(namespace, direction):
     spec = {"podSelector": {}, "policyTypes": [direction], direction.lower(): [{"ports": [{"port": 53}]}]}

@@ -202,6 +202,13 @@ def world_with(cases):
     return world
 
 
+def proposed_corrections(view, cases):
+    """Return the cases whose explanation names a correction that the search proposes."""
+    subjects = {name: [named(f"{kind}/{name}/web")] for name, (*_, kind, _) in cases.items()}
+    corrected = {name for name in cases if named_correction(view, subjects[name])}
+    return {name for name in corrected if agreed_proposal(view, subjects[name])}
+
+
 def test_each_mistake_is_explained_with_its_field_and_advice():
     view = view_of(world_with(CASES))
     subjects = {name: named(f"{kind}/{name}/web") for name, (*_, kind, _) in CASES.items()}
@@ -211,6 +218,7 @@ def test_each_mistake_is_explained_with_its_field_and_advice():
         text, _ = asked(view, subject)
         assert [part for part in CASES[name][-1] if part not in text] == [], text
         assert any(each.mismatch and each.mismatch.advice for each in ask(view, subject).clauses), text
+    assert proposed_corrections(view, CASES) == {"read-only", "unit", "script", "path", "ends", "metric", "typo"}
 
 
 def volume_case(name, claim, volume, *parts, objects=()):
@@ -288,20 +296,7 @@ def test_the_object_that_almost_fits_is_shown_with_what_decides():
         if not all(part in str(ask(view, subject)) for part in parts):
             lacking[name] = text
     assert not lacking, "\n".join(map(str, lacking.items()))
-
-
-@pytest.mark.parametrize(
-    ("cases", "expected"),
-    [
-        (CASES, {"read-only", "unit", "script", "path", "ends", "metric", "typo"}),
-        (NEAR_MISSES, {"secret", "map", "kind", "probe"}),
-    ],
-)
-def test_the_search_proposes_each_correction(cases, expected):
-    view = view_of(world_with(cases))
-    subjects = {name: [named(f"{kind}/{name}/web")] for name, (*_, kind, _) in cases.items()}
-    corrected = {name for name in cases if named_correction(view, subjects[name])}
-    assert {name for name in corrected if agreed_proposal(view, subjects[name])} == expected
+    assert proposed_corrections(view, NEAR_MISSES) == {"secret", "map", "kind", "probe"}
 
 
 def test_a_crash_loop_has_one_explanation_in_every_phase():
