@@ -15,6 +15,7 @@ from tests.support.analysis.incidents.readers import agreed_incidents, causes, w
 from tests.support.analysis.why.outlook import get, inject, web_cluster
 from tests.support.builders import make_pod
 from tests.support.linux.kernel.load.shop import change, scale, set_env, shop
+from tests.support.soak import in_soak, sweep
 from tests.support.traffic import failures
 from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.world import World
@@ -26,7 +27,7 @@ def release(world: World, name: str) -> None:
     change(world, name, image=f"cluster-viz.dev/shop/{name}:1.1")
 
 
-@pytest.mark.parametrize("name", ["storefront", "payments"])
+@pytest.mark.parametrize("name", [in_soak("storefront"), "payments"])
 def test_a_bad_release_is_named_with_its_diff_among_later_changes(name):
     world = shop()
     time = world.now
@@ -51,14 +52,14 @@ def test_a_bad_release_is_named_with_its_diff_among_later_changes(name):
     ("failure", "cause"),
     [
         (failures.throttling, "update Deployment catalog"),
-        (failures.noisy_neighbor, "create Pod hog-"),
-        (failures.slow_dependency, "update Deployment payments"),
-        (failures.retry_storm, "load Service catalog"),
-        (failures.deleted_service, "delete Service catalog"),
+        in_soak(failures.noisy_neighbor, "create Pod hog-"),
+        in_soak(failures.slow_dependency, "update Deployment payments"),
+        in_soak(failures.retry_storm, "load Service catalog"),
+        in_soak(failures.deleted_service, "delete Service catalog"),
         (failures.blocked, "create NetworkPolicy deny-all"),
-        (failures.failing_dns, "fault Service catalog"),
-        (failures.autoscaler_at_maximum, "load Service catalog"),
-        (failures.liveness_probe, "load Service catalog"),
+        in_soak(failures.failing_dns, "fault Service catalog"),
+        in_soak(failures.autoscaler_at_maximum, "load Service catalog"),
+        in_soak(failures.liveness_probe, "load Service catalog"),
     ],
 )
 def test_a_failure_of_the_shop_is_one_incident(failure, cause):
@@ -90,11 +91,14 @@ def test_objects_without_traffic_are_separate_incidents():
 
 @pytest.mark.parametrize(
     "action",
-    [
-        *("kill scheduler", "kill etcd-1", "pause apiserver", "kill kubelet/worker-1", "kill node/worker-2"),
-        *("partition etcd-1 etcd-2", "split etcd etcd-0", "fill etcd", "hold etcd", "drop scheduler"),
-        *("exhaust node/worker-1 disk", "lose node/worker-1 100%"),
-    ],
+    sweep(
+        [
+            *("kill scheduler", "kill etcd-1", "pause apiserver", "kill kubelet/worker-1", "kill node/worker-2"),
+            *("partition etcd-1 etcd-2", "split etcd etcd-0", "fill etcd", "hold etcd", "drop scheduler"),
+            *("exhaust node/worker-1 disk", "lose node/worker-1 100%"),
+        ],
+        checked=["kill scheduler", "kill node/worker-2", "fill etcd"],
+    ),
 )
 def test_a_fault_is_one_incident(action):
     inject(world := web_cluster(), action)
@@ -102,6 +106,7 @@ def test_a_fault_is_one_incident(action):
     assert [str(each).split()[::2] for each in causes(world)] == [["fault", action.split()[1].removeprefix("node/")]]
 
 
+@pytest.mark.soak
 def test_many_workloads_with_one_cause_are_one_incident():
     inject(world := World(members=1), "kill scheduler")
     for number in range(150):
@@ -125,6 +130,7 @@ def test_a_failure_without_a_change_is_not_blamed_on_the_latest_one():
     assert "no recorded change fits" in why(world)
 
 
+@pytest.mark.soak
 def test_a_container_that_keeps_running_out_of_memory_stays_an_incident():
     world = web_cluster()
     template = {"metadata": {"annotations": {"cluster-viz.dev/memory-growth": "300"}}}
@@ -140,7 +146,7 @@ def test_a_new_kubeadm_cluster_has_no_problem():
     assert why(world) == "nothing is waiting or failing\n"
 
 
-@pytest.mark.parametrize("name", ["storefront", "redis"])
+@pytest.mark.parametrize("name", [in_soak("storefront"), "redis"])
 def test_an_ordinary_rollout_is_never_an_incident(name):
     set_env(world := shop(), name, COLOR="blue")
     for _ in range(40):
@@ -148,6 +154,7 @@ def test_an_ordinary_rollout_is_never_an_incident(name):
         assert incidents(view_of(world)) == []
 
 
+@pytest.mark.soak
 def test_a_failed_lookup_leads_to_coredns():
     kubectl(world := running("shop", "kubeadm"), "scale -n kube-system deployment coredns --replicas=0")
     world.run(45)
@@ -157,6 +164,7 @@ def test_a_failed_lookup_leads_to_coredns():
     assert "coredns is scaled to 0 replicas" in text
 
 
+@pytest.mark.soak
 def test_a_failed_lookup_leads_to_the_policy_that_blocks_dns():
     spec = {
         "podSelector": {"matchLabels": {"app": "orders"}},
@@ -170,6 +178,7 @@ def test_a_failed_lookup_leads_to_the_policy_that_blocks_dns():
     assert "kubectl describe networkpolicy only-http" in agreed_incidents(world)[0]["commands"]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("node", "path", "edit"),
     [
@@ -200,12 +209,14 @@ def test_a_webhook_that_blocks_all_writes_is_named():
     assert "cannot call the webhook all.example.com" in why(world)
 
 
+@pytest.mark.soak
 def test_a_short_timeout_is_blamed_on_the_caller():
     set_env(world := shop(), "orders", TIMEOUT="1ms")
     world.run(40)
     assert causes(world) == ["update Deployment orders"]
 
 
+@pytest.mark.soak
 def test_the_cause_stays_while_the_shop_recovers_from_its_undo():
     change(world := shop(), "payments", workingDir="/tmp")
     world.run(30)

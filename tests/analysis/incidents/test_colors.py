@@ -13,6 +13,7 @@ from core.web.dashboard.parts.rendering import detail_of, part_names
 from tests.support.analysis.incidents.readers import agreed_incidents
 from tests.support.analysis.why.outlook import get, inject
 from tests.support.linux.kernel.load.shop import change, shop
+from tests.support.soak import in_soak
 from tests.support.traffic import failures
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
@@ -37,12 +38,12 @@ def crashing(world: World) -> None:
     "failure",
     [
         "kill node/worker-2",
-        "kill kubelet/worker-2",
-        "fail-http service/default/storefront 0.5%",
-        crashing,
-        failures.throttling,
-        failures.no_endpoints,
-        failures.blocked,
+        in_soak("kill kubelet/worker-2"),
+        in_soak("fail-http service/default/storefront 0.5%"),
+        in_soak(crashing),
+        in_soak(failures.throttling),
+        in_soak(failures.no_endpoints),
+        in_soak(failures.blocked),
     ],
 )
 def test_red_is_what_the_incidents_call_broken(failure):
@@ -67,7 +68,7 @@ def test_red_is_what_the_incidents_call_broken(failure):
                 assert (card.tone == "bad") == (card.subject in broken | marked), card
 
 
-@pytest.mark.parametrize("pause", [20, 40])
+@pytest.mark.parametrize("pause", [20, in_soak(40)])
 def test_the_pane_counts_the_failures_that_the_timeline_labels(pause):
     world = shop()
     inject(world, "fail-http service/default/catalog 50%")

@@ -12,6 +12,7 @@ from core.terminal.kubectl.manifest.resources import row_of
 from core.terminal.workstation.virtual_shell import VirtualShell
 from tests.support.analysis.incidents.readers import causes, why
 from tests.support.analysis.why.outlook import get
+from tests.support.soak import in_soak
 from tests.support.traffic.clusters import kubectl
 from tests.support.world import World, played_once
 
@@ -42,26 +43,29 @@ def library_after(command: str) -> World:
 @pytest.mark.parametrize(
     ("command", "cause"),
     [
-        ("delete -n backend service books", "delete Service books"),
-        ("delete -n backend service cache", "delete Service cache"),
-        ("delete namespace backend --wait=false", "delete Namespace backend"),
-        ("scale -n backend statefulset cache --replicas=0", "update StatefulSet cache"),
+        in_soak("delete -n backend service books", "delete Service books"),
+        in_soak("delete -n backend service cache", "delete Service cache"),
+        in_soak("delete namespace backend --wait=false", "delete Namespace backend"),
+        in_soak("scale -n backend statefulset cache --replicas=0", "update StatefulSet cache"),
         ("scale -n kube-system deployment coredns --replicas=0", "update Deployment coredns"),
-        ("delete -n kube-system service kube-dns", "delete Service kube-dns"),
-        (
+        in_soak("delete -n kube-system service kube-dns", "delete Service kube-dns"),
+        in_soak(
             "delete -n kube-system daemonset kube-proxy; sleep 10; kubectl rollout restart -n backend deployment/books",
             "delete DaemonSet kube-proxy",
         ),
-        ("delete -n library rolebinding reader", "delete RoleBinding reader"),
-        ("delete -n library serviceaccount watcher", "delete ServiceAccount watcher"),
-        ("exec -n backend deployment/books -- sh -c 'echo > /etc/nginx/conf.d/default.conf; nginx -s reload'", None),
-        ("exec -n backend deployment/indexer -- sh -c 'rm $(which redis-cli)'", None),
+        in_soak("delete -n library rolebinding reader", "delete RoleBinding reader"),
+        in_soak("delete -n library serviceaccount watcher", "delete ServiceAccount watcher"),
+        in_soak(
+            "exec -n backend deployment/books -- sh -c 'echo > /etc/nginx/conf.d/default.conf; nginx -s reload'", None
+        ),
+        in_soak("exec -n backend deployment/indexer -- sh -c 'rm $(which redis-cli)'", None),
     ],
 )
 def test_a_change_to_a_dependency_is_one_incident(command, cause):
     assert causes(library_after(f"kubectl {command}")) == [cause]
 
 
+@pytest.mark.soak
 def test_a_policy_that_blocks_a_probe_is_named():
     spec = {"podSelector": {"matchLabels": {"app": "cache"}}}
     (world := library()).create(POLICIES, {"metadata": {"name": "lock", "namespace": "backend"}, "spec": spec})
@@ -69,6 +73,7 @@ def test_a_policy_that_blocks_a_probe_is_named():
     assert causes(world) == ["create NetworkPolicy lock"]
 
 
+@pytest.mark.soak
 def test_a_bad_release_is_not_blamed_on_a_dependency_that_fails_later():
     world = library_after("kubectl set env -n backend deployment/indexer PW=wrong")
     kubectl(world, "scale -n backend statefulset cache --replicas=0")
@@ -78,6 +83,7 @@ def test_a_bad_release_is_not_blamed_on_a_dependency_that_fails_later():
     assert '<details id="reasons-' not in get(world, "text/").text
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("node", "command", "cause"),
     [

@@ -6,6 +6,7 @@ from core.teaching.drills import setup
 from core.teaching.drills.drill_lab import DrillLab
 from core.teaching.exercise_format.loading.registry import lab_named
 from tests.support.analysis.incidents.readers import agreed_incidents
+from tests.support.soak import sweep
 from tests.support.world import START, World
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -13,18 +14,21 @@ pytestmark = pytest.mark.django_db(transaction=True)
 
 @pytest.mark.parametrize(
     "name",
-    [
-        "release-never-arrives",
-        "exit-code-137",
-        "restarts-after-cost-cuts",
-        "node-runs-no-commands",
-        "deleted-pods-are-not-replaced",
-        "api-refuses-connections",
-        "every-page-times-out",
-        "one-replica-does-all-the-work",
-        "lookups-fail-at-peak-load",
-        "every-command-is-slow",
-    ],
+    sweep(
+        [
+            "release-never-arrives",
+            "exit-code-137",
+            "restarts-after-cost-cuts",
+            "node-runs-no-commands",
+            "deleted-pods-are-not-replaced",
+            "api-refuses-connections",
+            "every-page-times-out",
+            "one-replica-does-all-the-work",
+            "lookups-fail-at-peak-load",
+            "every-command-is-slow",
+        ],
+        checked=["exit-code-137"],
+    ),
 )
 def test_all_readers_agree(name: str) -> None:
     drill = DrillLab(lab_named(name, 1))

@@ -5,6 +5,7 @@ import pytest
 from core.analysis.incidents.ended import ended_incidents, likely_times
 from core.analysis.incidents.grouping import candidate_changes, incidents
 from core.web.dashboard.views.text import ENDED_SECONDS
+from tests.support.soak import in_soak
 from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.world import World
 
@@ -21,7 +22,7 @@ def run(world: World, *commands: str, seconds: int = 40) -> None:
     world.run(seconds)
 
 
-@pytest.mark.parametrize("fault", ["--image=nginx:1.277", "--image=nginx:1.27 -- sh -c 'sleep 15; exit 1'"])
+@pytest.mark.parametrize("fault", ["--image=nginx:1.277", in_soak("--image=nginx:1.27 -- sh -c 'sleep 15; exit 1'")])
 def test_an_ended_incident_is_reported_once_under_its_identity(fault):
     world = World(members=1)
     run(world, f"create deploy web {fault}", seconds=400)

@@ -7,6 +7,7 @@ from tests.support.analysis.incidents.fix_cases import play
 from tests.support.analysis.incidents.manifests import client, service, workload
 from tests.support.analysis.incidents.readers import agreed_incidents, causes, why
 from tests.support.analysis.why.outlook import get, inject
+from tests.support.soak import in_soak
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
 
@@ -24,7 +25,8 @@ def cluster(*steps, workers=1) -> World:
 
 
 @pytest.mark.parametrize(
-    "change", ["delete service mysql", "delete service value", "set image deploy/web main=busybox:1.37"]
+    "change",
+    ["delete service mysql", in_soak("delete service value"), in_soak("set image deploy/web main=busybox:1.37")],
 )
 def test_a_change_that_the_failure_does_not_depend_on_is_not_its_cause(change):
     unused = (f"create service externalname {name} --external-name=db.example" for name in ("mysql", "value"))
@@ -56,6 +58,7 @@ def test_a_wrong_service_name_is_not_blamed_on_the_client():
     assert causes(world) == ["create StatefulSet db"]
 
 
+@pytest.mark.soak
 def test_busy_neighbors_are_the_cause_together_and_the_steady_load_is_not():
     world = cluster(workload(container="image: registry.k8s.io/hpa-example"), service(), 20)
     inject(world, "load service/default/web 8")
@@ -65,7 +68,7 @@ def test_busy_neighbors_are_the_cause_together_and_the_steady_load_is_not():
     assert "noisy neighbors batch-" in why(world)
 
 
-@pytest.mark.parametrize(("replicas", "cause"), [(6, "fault Node worker-3"), (3, "update Deployment web")])
+@pytest.mark.parametrize(("replicas", "cause"), [(6, "fault Node worker-3"), in_soak(3, "update Deployment web")])
 def test_a_lost_node_is_the_cause_only_of_the_pods_that_it_displaced(replicas, cause):
     web = workload(container="resources: {requests: {cpu: 1500m}}", spec=f"replicas: {replicas}")
     inject(world := cluster(web, 30, workers=3), "terminate node/worker-3")
@@ -97,6 +100,7 @@ def test_an_edit_of_an_unused_variable_is_not_named_beside_a_bad_image():
     assert (incident.cause.kind, incident.cause.related) == ("Deployment", ())
 
 
+@pytest.mark.soak
 def test_a_lower_maximum_of_an_autoscaler_is_the_cause_of_an_overload():
     web = workload(container="image: registry.k8s.io/hpa-example, resources: {limits: {cpu: 500m}}")
     world = cluster(web, service(), "autoscale deploy web --min=3 --max=3", 60)

@@ -17,6 +17,7 @@ from core.web.dashboard.outlook import report_of
 from tests.support.analysis.incidents.generator import running, ssh, stop
 from tests.support.analysis.incidents.readers import agreed_incidents, causes, why
 from tests.support.builders import make_pod
+from tests.support.soak import in_soak
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
 
@@ -51,15 +52,17 @@ def test_an_edit_has_its_actor_time_and_diff_among_other_edits(world):
 @pytest.mark.parametrize(
     ("node", "line", "name"),
     [
-        (CONTROL, f"rm {PKI}/apiserver.crt; {stop('kube-apiserver')}", "apiserver.crt"),
-        (CONTROL, f"echo x > {PKI}/apiserver.key; {stop('kube-apiserver')}", "apiserver.key"),
-        (CONTROL, f"mv {PKI}/etcd /tmp; {stop('etcd')}", "pki/etcd/"),
-        (CONTROL, f"rm {KUBERNETES}/scheduler.conf; {stop('kube-scheduler')}", "scheduler.conf"),
-        (CONTROL, f"sed -i s/6443/6444/ {KUBERNETES}/controller-manager.conf; {stop('manager')}", "manager.conf"),
-        (CONTROL, f"mv {manifest('etcd')} /tmp", "etcd.yaml"),
+        in_soak(CONTROL, f"rm {PKI}/apiserver.crt; {stop('kube-apiserver')}", "apiserver.crt"),
+        in_soak(CONTROL, f"echo x > {PKI}/apiserver.key; {stop('kube-apiserver')}", "apiserver.key"),
+        in_soak(CONTROL, f"mv {PKI}/etcd /tmp; {stop('etcd')}", "pki/etcd/"),
+        in_soak(CONTROL, f"rm {KUBERNETES}/scheduler.conf; {stop('kube-scheduler')}", "scheduler.conf"),
+        in_soak(
+            CONTROL, f"sed -i s/6443/6444/ {KUBERNETES}/controller-manager.conf; {stop('manager')}", "manager.conf"
+        ),
+        in_soak(CONTROL, f"mv {manifest('etcd')} /tmp", "etcd.yaml"),
         ("worker-1", f"sed -i s/6443/6444/ {KUBELET_CONF}; {RESTART}", "kubelet.conf"),
-        ("worker-1", f"chmod -x /usr/bin/kubelet; {RESTART}; true", "bin/kubelet"),
-        ("worker-1", "systemctl stop kubelet", "kubelet/worker-1"),
+        in_soak("worker-1", f"chmod -x /usr/bin/kubelet; {RESTART}; true", "bin/kubelet"),
+        in_soak("worker-1", "systemctl stop kubelet", "kubelet/worker-1"),
     ],
 )
 def test_a_change_on_a_node_is_one_incident_that_its_undo_ends(world, node, line, name):
@@ -86,6 +89,7 @@ def test_a_diff_shows_no_key(world, path):
     assert [key for key in (*keys, "hunter2") if key in shown] == []
 
 
+@pytest.mark.soak
 def test_a_pod_that_edits_a_host_path_is_the_actor(world):
     pod = make_pod("cleaner").image("busybox:1.37")
     pod.container["command"] = ["sh", "-c", "rm /cni/*; sleep 999"]
@@ -104,6 +108,7 @@ def test_an_edit_at_the_very_end_of_a_set_up_is_hidden(world):
     assert causes(world) == [None]
 
 
+@pytest.mark.soak
 def test_many_and_large_edits_take_little_room(world):
     ssh(world, "worker-1", "for i in $(seq 120); do seq 600 > /etc/f$i; done")
     ssh(world, "worker-1", f"seq 20000 > {KUBELET_CONFIG}; {RESTART}")

@@ -15,6 +15,7 @@ from core.simulator.jobs.runner import Runner, state_of
 from core.terminal.kubectl.threads import in_thread
 from tests.support.analysis.incidents.corrections import check_proposals
 from tests.support.analysis.incidents.fix_cases import CASES, base, play
+from tests.support.soak import sweep
 from tests.support.terminal.kubectl.cli.comparison import comparing
 from tests.support.traffic.clusters import view_of
 from tests.support.web.dashboard.recorded_site import in_virtual_time
@@ -38,7 +39,7 @@ def manifests(cluster, fix):
     return [configuration_of(manifest_of(each)) for each in found]
 
 
-@pytest.mark.parametrize("name", CASES)
+@pytest.mark.parametrize("name", sweep(CASES, checked=["delayed", "new-claim"]))
 def test_the_commands_end_the_incident(name, tmp_path):
     steps, expected = CASES[name]
     world = play(base(), *steps, 60)

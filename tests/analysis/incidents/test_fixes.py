@@ -23,6 +23,7 @@ from tests.support.analysis.incidents import fix_cases as cases
 from tests.support.analysis.incidents.fix_cases import base, play
 from tests.support.analysis.incidents.readers import why
 from tests.support.linux.kernel.load.shop import fault
+from tests.support.soak import in_soak
 from tests.support.terminal.kubectl.virtual import client_of
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
@@ -73,6 +74,7 @@ def test_a_fix_is_refused_before_any_write():
     assert world.get(*fix.edits[0][:3]) == fix.edits[0].before
 
 
+@pytest.mark.soak
 def test_a_new_status_does_not_make_a_fix_stale_but_applying_it_does():
     world = play(base(), "rollout restart deploy/web", 30, cases.BAD_IMAGE, "set env deploy/web COLOR=blue", 30)
     fix = result_in(world).fix
@@ -118,8 +120,8 @@ def test_a_fault_is_undone_unless_an_exercise_hides_it():
 @pytest.mark.parametrize(
     "steps",
     [
-        ["create deploy a --image=busybox -- sh -c 'sleep 50; exit 1'", 100],
-        ["create deploy a --image=busybox --replicas=0 -- false", 60, "scale deploy a --replicas=1"],
+        in_soak(["create deploy a --image=busybox -- sh -c 'sleep 50; exit 1'", 100]),
+        in_soak(["create deploy a --image=busybox --replicas=0 -- false", 60, "scale deploy a --replicas=1"]),
         ["create job a --image=busybox -- sh -c 'sleep 45; exit 1'"],
     ],
 )
@@ -136,6 +138,7 @@ def test_silencing_the_caller_is_no_fix(monkeypatch):
     assert (result.fix, result.still_failing) == (None, ("Pod default/visitor: calls do not succeed",))
 
 
+@pytest.mark.soak
 def test_a_policy_that_is_older_than_its_caller_is_not_deleted():
     world = play(base(), "delete pod visitor", cases.policy("Ingress"), 30, cases.client("a", "-T 2 http://web/"), 60)
     fix = result_in(world, origin=Origin.CHANGE, healthy_at=1.0).fix
@@ -152,6 +155,7 @@ def test_a_bound_claim_is_not_recreated(monkeypatch):
     assert "immutable" in result_in(world, origin=Origin.NEW).reason
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("selector", ["app=web", "app=other"])
 def test_a_proxy_that_keeps_the_address_of_a_recreated_service_is_restarted(selector):
     text = "server { listen 80; location / { proxy_pass http://web; } }"
@@ -173,6 +177,7 @@ def test_a_recreated_object_is_compared_with_the_deleted_one():
     assert all(field.startswith(("spec.template", "metadata.labels")) for field in diff), diff
 
 
+@pytest.mark.soak
 def test_a_fix_edits_each_workload_that_shares_a_mistake():
     names = [f"app{number}" for number in range(search.PROPOSALS_MAX + 1)]
     misspelled = [cases.workload("Deployment", name, envFrom=[{"configMapRef": {"name": "setings"}}]) for name in names]
@@ -180,6 +185,7 @@ def test_a_fix_edits_each_workload_that_shares_a_mistake():
     assert sorted(edit.name for edit in result_in(world).fix.edits) == names
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("label", ['"v":"2"', '"app":"shop"'])
 def test_a_service_that_worked_is_not_pointed_at_another_workload(label):
     patch = f"""patch svc web -p '{{"spec":{{"selector":{{{label}}}}}}}'"""

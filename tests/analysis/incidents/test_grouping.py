@@ -8,6 +8,7 @@ from tests.support.analysis.incidents.readers import agreed_incidents, causes
 from tests.support.analysis.why.outlook import inject, web_cluster
 from tests.support.builders import make_pod
 from tests.support.linux.kernel.load.shop import change, shop
+from tests.support.soak import in_soak, sweep
 from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.world import World
 
@@ -16,7 +17,13 @@ pytestmark = pytest.mark.django_db(transaction=True)
 
 @pytest.mark.parametrize(
     "faults",
-    ["apiserver", "controller-manager", "etcd-0 etcd-1", "node/{node}", "controller-manager apiserver"],
+    [
+        in_soak("apiserver"),
+        "controller-manager",
+        in_soak("etcd-0 etcd-1"),
+        in_soak("node/{node}"),
+        in_soak("controller-manager apiserver"),
+    ],
 )
 def test_a_later_fault_is_not_blamed_for_an_earlier_failure(faults):
     change(world := web_cluster(), "web", image="nginx:nope-x")
@@ -62,7 +69,7 @@ def test_files_that_are_edited_in_the_same_second_have_different_ids():
     assert one.id != other.id
 
 
-@pytest.mark.parametrize("second", ["kill etcd-1", "pause etcd-1", "partition etcd-1 etcd-2"])
+@pytest.mark.parametrize("second", ["kill etcd-1", in_soak("pause etcd-1"), in_soak("partition etcd-1 etcd-2")])
 def test_a_lost_quorum_is_one_incident_that_names_both_faults(second):
     inject(world := web_cluster(), "kill etcd-0")
     world.run(30)
@@ -72,6 +79,7 @@ def test_a_lost_quorum_is_one_incident_that_names_both_faults(second):
     assert [each["name"] for each in (incident["cause"], *incident["cause"]["related"])] == ["etcd-1", "etcd-0"]
 
 
+@pytest.mark.soak
 def test_one_command_for_three_nodes_is_one_incident():
     kubectl(world := shop(), "taint nodes --all repair=yes:NoExecute")
     world.run(60)
@@ -79,6 +87,7 @@ def test_one_command_for_three_nodes_is_one_incident():
     assert [each["kind"] for each in (incident["cause"], *incident["cause"]["related"])] == ["Node"] * 3
 
 
+@pytest.mark.soak
 def test_equal_changes_with_separate_effects_are_separate_incidents():
     world = shop()
     for name in ("cart", "orders"):
@@ -87,6 +96,7 @@ def test_equal_changes_with_separate_effects_are_separate_incidents():
     assert causes(world) == ["update Deployment cart", "update Deployment orders"]
 
 
+@pytest.mark.soak
 def test_independent_failures_stay_separate_beyond_those_that_are_examined():
     world = web_cluster()
     for number in range(110):
@@ -112,7 +122,11 @@ def lacking(what, name):
 
 
 @pytest.mark.parametrize(
-    "what", ["Secret", "key", "ConfigMap", "claim", "ServiceAccount", "PriorityClass", "RuntimeClass"]
+    "what",
+    sweep(
+        ["Secret", "key", "ConfigMap", "claim", "ServiceAccount", "PriorityClass", "RuntimeClass"],
+        checked=["Secret", "claim"],
+    ),
 )
 def test_workloads_that_lack_the_same_thing_are_one_incident(what):
     world = World(members=1, workers=1)
@@ -131,7 +145,7 @@ def test_workloads_that_lack_the_same_thing_are_one_incident(what):
     ]
 
 
-@pytest.mark.parametrize("names", ["ab", "abc"])
+@pytest.mark.parametrize("names", [in_soak("ab"), "abc"])
 def test_autoscalers_of_one_workload_are_one_incident_in_plain_words(names):
     world = web_cluster()
     kubectl(world, "set resources deployment web --requests=cpu=100m")

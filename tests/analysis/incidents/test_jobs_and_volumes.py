@@ -29,6 +29,7 @@ def patch(subject: str, path: str) -> str:
     return f"""k patch {subject} --type=json -p '[{{"op": "add", "path": "{path}", "value": "absent"}}]'"""
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("line", "cause"),
     [

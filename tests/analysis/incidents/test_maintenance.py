@@ -9,6 +9,7 @@ from core.simulator.faults import act
 from core.web.dashboard.outlook import outlook_of
 from tests.support.linux.programs.control_plane.static_pods import MANIFESTS, NODE, renew, run
 from tests.support.linux.programs.node.shell import on_node
+from tests.support.soak import in_soak
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World, played_once
 
@@ -54,8 +55,8 @@ def test_a_rollout_of_kube_proxy_is_not_listed_as_a_fault():
     "command",
     [
         "set image daemonset/kube-proxy kube-proxy=registry.k8s.io/kube-prox:v1.38.0",
-        """patch daemonset kube-proxy -p '{"spec": {"template": {"spec": {"nodeSelector": {"a": "b"}}}}}'""",
-        "delete daemonset kube-proxy",
+        in_soak("""patch daemonset kube-proxy -p '{"spec": {"template": {"spec": {"nodeSelector": {"a": "b"}}}}}'"""),
+        in_soak("delete daemonset kube-proxy"),
     ],
     ids=["bad image", "no node", "deleted"],
 )

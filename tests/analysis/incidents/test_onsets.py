@@ -5,6 +5,7 @@ import pytest
 from core.analysis.incidents import onsets
 from core.analysis.incidents.grouping import incidents
 from tests.support.analysis.why.outlook import inject
+from tests.support.soak import in_soak
 from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.world import World
 
@@ -34,7 +35,7 @@ def with_clients(**pauses: int) -> World:
     return world
 
 
-@pytest.mark.parametrize("pause", [2, 20])
+@pytest.mark.parametrize("pause", [in_soak(2), 20])
 def test_the_pauses_of_a_client_do_not_end_an_outage(pause):
     world = with_clients(wiki=pause, blog=1)
     time = world.now
@@ -47,7 +48,9 @@ def test_the_pauses_of_a_client_do_not_end_an_outage(pause):
         assert time <= incident.since <= time + pause + 2
 
 
-@pytest.mark.parametrize(("command", "bad", "good"), [(SELECTOR, "typo", "wiki"), (PORT, 81, 80), (SCALE, 0, 1)])
+@pytest.mark.parametrize(
+    ("command", "bad", "good"), [(SELECTOR, "typo", "wiki"), in_soak(PORT, 81, 80), in_soak(SCALE, 0, 1)]
+)
 def test_a_repair_is_not_the_cause_of_the_last_failed_requests(command, bad, good):
     world = with_clients(wiki=2)
     time = world.now
@@ -61,6 +64,7 @@ def test_a_repair_is_not_the_cause_of_the_last_failed_requests(command, bad, goo
     assert blamed == {0}
 
 
+@pytest.mark.soak
 def test_a_few_successes_do_not_end_an_outage():
     world = with_clients(wiki=4)
     inject(world, "fail-http service/default/wiki 60%")

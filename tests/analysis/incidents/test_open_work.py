@@ -17,6 +17,7 @@ from tests.support.analysis.gaps import SERVICE, WEB, change, delete_pod
 from tests.support.analysis.manual_roles import LAYOUTS, do, view_of, web_world
 from tests.support.builders import make_pod
 from tests.support.kubernetes.controllers.stage import service
+from tests.support.soak import in_soak, sweep
 
 pytestmark = pytest.mark.django_db
 
@@ -53,7 +54,7 @@ def set_endpoints(world, endpoints):
     ("layout", "flag", "remedy"),
     [
         ("managed", "--controllers=*,-replicaset", "controller again"),
-        (
+        in_soak(
             "kubeadm",
             "--controllers=*,bootstrapsigner,tokencleaner,-replicaset",
             "in the manifest of kube-controller-manager",
@@ -86,7 +87,7 @@ def test_an_object_that_waits_for_a_disabled_controller_has_that_cause():
     assert [each.name for each in incident.problems] == ["controller/namespace", "Namespace old"]
 
 
-@pytest.mark.parametrize("members", [1, 3])
+@pytest.mark.parametrize("members", [1, in_soak(3)])
 def test_the_restart_of_a_static_pod_is_no_problem(members):
     world = web_world("kubeadm", members, "realistic")
     for verb in ("take-over", "hand-back"):
@@ -105,7 +106,7 @@ def test_a_controller_manager_that_its_kubelet_cannot_start_is_a_problem():
     assert "controller-manager" in [each.target for each in failing(view_of(world))]
 
 
-@pytest.mark.parametrize("layout", LAYOUTS)
+@pytest.mark.parametrize("layout", sweep(LAYOUTS, checked=["managed"]))
 @pytest.mark.parametrize(
     ("role", "subject", "advice"),
     [
@@ -200,7 +201,7 @@ def test_a_removed_endpoint_has_the_write_as_its_cause():
     assert story.cause.startswith("kubernetes-admin changed EndpointSlice web-")
 
 
-@pytest.mark.parametrize("layout", LAYOUTS)
+@pytest.mark.parametrize("layout", sweep(LAYOUTS, checked=["managed"]))
 def test_an_endpoint_that_became_stale_has_the_role_as_its_cause(layout):
     world = with_users(layout)
     do(world, "take-over controller/endpoint-slice")

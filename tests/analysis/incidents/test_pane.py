@@ -20,6 +20,7 @@ from tests.support.analysis.incidents.readers import agreed_incidents
 from tests.support.analysis.incidents.undo import undo
 from tests.support.analysis.why.outlook import get, inject, web_cluster
 from tests.support.linux.kernel.load.shop import change, scale, set_env, shop, totals
+from tests.support.soak import in_soak
 from tests.support.traffic import failures
 from tests.support.traffic.clusters import view_of
 from tests.support.web.dashboard.recorded_site import in_virtual_time
@@ -113,6 +114,7 @@ def test_history_marks_the_cause_of_an_ended_incident():
     assert [round(marker["at"]) for marker in markers if marker["tone"] == "bad"] == [30]
 
 
+@pytest.mark.soak
 def test_steps_have_times():
     change(world := shop(), "storefront", image="cluster-viz.dev/shop/storefront:1.1")
     world.run(40)
@@ -122,6 +124,7 @@ def test_steps_have_times():
     assert "00:00:30" < time < "00:01:10"
 
 
+@pytest.mark.soak
 def test_the_line_leads_with_the_first_problem_of_the_pane():
     change(world := shop(), "cart", image="nginx:nope-x")
     world.run(20)
@@ -131,7 +134,13 @@ def test_the_line_leads_with_the_first_problem_of_the_pane():
 
 
 @pytest.mark.parametrize(
-    "failure", [failures.no_endpoints, failures.deleted_service, failures.blocked, failures.failing_dns]
+    "failure",
+    [
+        in_soak(failures.no_endpoints),
+        failures.deleted_service,
+        in_soak(failures.blocked),
+        in_soak(failures.failing_dns),
+    ],
 )
 def test_undo_ends_the_incident(failure):
     failure(world := shop())

@@ -9,6 +9,7 @@ from tests.support.traffic.clusters import kubectl, view_of
 pytestmark = pytest.mark.django_db(transaction=True)
 
 
+@pytest.mark.soak
 def test_a_caller_that_recovers_after_its_dependency_keeps_the_cause():
     world = shop()
     time = world.now

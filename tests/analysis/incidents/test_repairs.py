@@ -19,6 +19,7 @@ from tests.support.analysis.incidents.undo import undo
 from tests.support.analysis.why.outlook import get, inject, web_cluster
 from tests.support.lib.chaos_mesh.objects import delay
 from tests.support.linux.kernel.load.shop import shop
+from tests.support.soak import in_soak
 from tests.support.traffic import failures
 from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.world import World
@@ -68,11 +69,11 @@ def assert_refused(world: World, effect: str) -> None:
     ("command", "kind"),
     [
         (f"create deployment app {BAD}", "Deployment"),
-        (f"create job app {BAD}", "Job"),
-        (f"create cronjob app {BAD} --schedule='* * * * *'", "CronJob"),
-        (f"run app {BAD}", "Pod"),
+        in_soak(f"create job app {BAD}", "Job"),
+        in_soak(f"create cronjob app {BAD} --schedule='* * * * *'", "CronJob"),
+        in_soak(f"run app {BAD}", "Pod"),
         ("create service clusterip app --tcp=80", "Service"),
-        ("create ingress app --rule=/=missing:80", "Ingress"),
+        in_soak("create ingress app --rule=/=missing:80", "Ingress"),
     ],
 )
 def test_a_failing_object_is_not_deleted(command, kind):
@@ -81,7 +82,7 @@ def test_a_failing_object_is_not_deleted(command, kind):
     assert_refused(world, f"delete {kind} app")
 
 
-@pytest.mark.parametrize("kind", ["StatefulSet", "DaemonSet", "ReplicaSet"])
+@pytest.mark.parametrize("kind", ["StatefulSet", in_soak("DaemonSet"), in_soak("ReplicaSet")])
 def test_a_failing_workload_is_not_deleted(kind):
     create_workload(world := web_cluster(), kind)
     assert_refused(world, f"delete {kind} app")
@@ -101,6 +102,7 @@ def test_the_backend_of_a_failing_ingress_is_kept():
     assert result.outcome == Outcome.STOPS_WORKLOAD
 
 
+@pytest.mark.soak
 def test_ending_a_chaos_experiment_is_a_repair():
     (world := web_cluster()).apply(STATIC / "addons/chaos-mesh.yaml")
     world.run(20)
@@ -121,7 +123,9 @@ def test_a_failing_workload_is_not_scaled_to_zero():
     assert_refused(world, "stop Deployment app")
 
 
-@pytest.mark.parametrize(("resource", "namespace"), [("pods", "team"), ("configmaps", "team"), ("namespaces", "")])
+@pytest.mark.parametrize(
+    ("resource", "namespace"), [in_soak("pods", "team"), in_soak("configmaps", "team"), ("namespaces", "")]
+)
 def test_the_pod_of_a_failing_service_is_kept_with_its_owner_and_namespace(resource, namespace):
     world = run(web_cluster(), "create namespace team", "create configmap owner -n team")
     owner = owner_reference(view_of(world).find("configmaps", "team", "owner"))
@@ -149,6 +153,7 @@ def test_an_undo_that_breaks_another_service_is_not_confirmed():
     assert (result.outcome, result.message) == (Outcome.ADDS_PROBLEM, "Service default/other")
 
 
+@pytest.mark.soak
 def test_deleting_a_harmful_quota_is_a_repair_despite_other_problems():
     world = run(web_cluster(), f"run app {BAD}", "create quota small --hard=pods=1", "delete pods -l app=web")
     assert "do/find-fix" in get(world).json()["pane"]
@@ -162,6 +167,7 @@ def test_a_related_creation_of_the_failing_workload_is_not_undone():
     assert result_of(world, change, "object/deployments.apps/default/app").outcome == Outcome.ENDS
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("failure", [failures.no_endpoints, failures.deleted_service, failures.blocked])
 def test_an_undo_is_not_blamed_while_the_traffic_recovers(failure):
     failure(world := shop())

@@ -9,6 +9,7 @@ from core.lib.kube.edits import reverted
 from core.models import Fault, JournalEntry
 from core.simulator.engine.lifecycle import checkpoint
 from tests.support.linux.kernel.load.shop import change, fault, set_env, shop
+from tests.support.soak import in_soak
 from tests.support.traffic import failures
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
@@ -30,12 +31,12 @@ def short_spike(world: World) -> None:
 @pytest.mark.parametrize(
     ("failure", "outcome"),
     [
-        (bad_release, Outcome.ENDS),
-        (failures.deleted_service, Outcome.ENDS),
-        (failures.blocked, Outcome.ENDS),
+        in_soak(bad_release, Outcome.ENDS),
+        in_soak(failures.deleted_service, Outcome.ENDS),
+        in_soak(failures.blocked, Outcome.ENDS),
         (failures.failing_dns, Outcome.ENDS),
         (short_spike, Outcome.ENDS_ANYWAY),
-        (failures.retry_storm, Outcome.CONTINUES),
+        in_soak(failures.retry_storm, Outcome.CONTINUES),
     ],
 )
 def test_the_copy_shows_whether_the_undo_helps(failure, outcome):
@@ -46,6 +47,7 @@ def test_the_copy_shows_whether_the_undo_helps(failure, outcome):
     assert incidents(view_of(world)) == [incident]
 
 
+@pytest.mark.soak
 def test_undoing_a_change_of_load_restores_the_earlier_load():
     world = shop()
     for rate in ("5", "900"):

@@ -6,12 +6,14 @@ from tests.support.analysis.incidents.readers import agreed_incidents
 from tests.support.analysis.incidents.undo import undo
 from tests.support.analysis.why.outlook import get, inject, web_cluster
 from tests.support.linux.kernel.load.shop import change, shop
+from tests.support.soak import in_soak
 from tests.support.traffic.clusters import kubectl
 from tests.support.world import World, played_once
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
 
+@pytest.mark.soak
 def test_undoing_the_creation_of_a_harmful_job_deletes_its_pods():
     kubectl(world := shop(), "create job report --image=williamyeh/hey -- /hey -z 10m -c 200 http://cart/")
     world.run(20)
@@ -42,7 +44,7 @@ def test_a_second_undo_is_refused_while_the_incident_still_lasts():
     assert [undo(world, incident["cause"]) for _ in range(2)] == [204, 409]
 
 
-@pytest.mark.parametrize("restarted", ["etcd-0", "etcd-2"])
+@pytest.mark.parametrize("restarted", ["etcd-0", in_soak("etcd-2")])
 def test_undo_ends_the_faults_that_are_left(restarted):
     inject(world := web_cluster(), "kill etcd-0", "kill etcd-1", "kill etcd-2")
     world.run(20)

@@ -22,6 +22,7 @@ from tests.support.builders import make_node, make_pod, make_service
 from tests.support.hostile.generators import stored_objects
 from tests.support.hostile.lives import batches, create_all, delete_all, start
 from tests.support.hostile.samples import STORED
+from tests.support.soak import cases, in_soak
 from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.web.dashboard.scene import scene
 from tests.support.world import World
@@ -55,7 +56,7 @@ def test_a_mistake_breaks_its_kind_and_shows_both_ends(mistake):
 
 
 @pytest.mark.parametrize(
-    ("name", "layout"), [*((each.slug, "managed") for each in gallery.all_starts()), ("guestbook", "kubeadm")]
+    ("name", "layout"), [*((each.slug, "managed") for each in gallery.all_starts()), in_soak("guestbook", "kubeadm")]
 )
 def test_a_shipped_application_has_no_unmet_reference(name, layout):
     world = World(members=1, layout=layout)
@@ -119,7 +120,7 @@ def test_an_owner_with_another_uid_is_gone():
     assert (reference.state, reference.found) == (State.STALE, ())
 
 
-@pytest.mark.parametrize("seed", range(4))
+@pytest.mark.parametrize("seed", cases(1, 4))
 def test_random_pods_agree_with_the_scheduler_and_endpoint_slices(seed):
     world, random, host = World(members=1), Random(seed), "kubernetes.io/hostname"
     kubectl(world, "taint node worker-1 team=a:NoSchedule")
@@ -169,6 +170,7 @@ def test_selectors_do_not_compare_each_service_with_each_of_1000_pods(monkeypatc
     assert len(reads) < 10_000
 
 
+@pytest.mark.soak
 def test_any_stored_object_has_references_with_a_reason():
     world = start("any")
     for resource in STORED:

@@ -9,6 +9,7 @@ from core.lib.language import speaking
 from core.web.reports.document import html
 from tests.support.analysis.resilience.designs import DISK, avoidable, named, report_of, server
 from tests.support.analysis.resilience.objects import GRACEFUL, service, workload
+from tests.support.soak import in_soak
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -37,14 +38,14 @@ def database(image="postgres:16", path="/var/lib/postgresql/data", mode="", cont
     return [*objects, volume, named("v1", "PersistentVolumeClaim", "data", **DISK | shared)]
 
 
-@pytest.mark.parametrize(("image", "is_known"), [("postgres:16", True), ("acme/postgres:1", False)])
+@pytest.mark.parametrize(("image", "is_known"), [("postgres:16", True), in_soak("acme/postgres:1", False)])
 def test_a_claim_beside_the_data_directory_gives_a_finding_or_an_assumption(image, is_known):
     report = report_of(database(image, "/data", strategy=RECREATE), "rollout")
     assert ("ephemeral-data" in [each.weakness for each in avoidable(report)]) == is_known
     assert ("assumes that Deployment db keeps its data in /data." in str(report.assumptions)) != is_known
 
 
-@pytest.mark.parametrize(("mode", "container"), [("ReadWriteMany", GRACEFUL), ("ReadWriteOnce", {})])
+@pytest.mark.parametrize(("mode", "container"), [("ReadWriteMany", GRACEFUL), in_soak("ReadWriteOnce", {})])
 def test_two_servers_on_one_directory_are_not_judged(mode, container):
     report = report_of(database(mode=mode, container=container), "rollout")
     assert (report.rows[0].verdict, report.findings) == ("not-judged", ())
@@ -52,6 +53,7 @@ def test_two_servers_on_one_directory_are_not_judged(mode, container):
     assert report.rows[0].reason in [each.text for each in report.assumptions]
 
 
+@pytest.mark.soak
 def test_recreate_is_a_cost_of_a_single_store():
     report = report_of(database(strategy=RECREATE), "rollout", "bad-release")
     assert [(each.weakness, each.impact) for each in report.findings] == [("stops-first", "unavoidable")]
@@ -59,17 +61,20 @@ def test_recreate_is_a_cost_of_a_single_store():
     assert "keeps its data in" not in str(report.assumptions)
 
 
+@pytest.mark.soak
 def test_the_worst_zone_runs_without_the_node_fault():
     report = report_of([workload("web", replicas=3), service("web")], "zone", rate=5)
     assert [(each.weakness, each.faults) for each in avoidable(report)] == [("no-spreading", ("worst-zone",))]
 
 
+@pytest.mark.soak
 def test_an_image_to_describe_is_named_without_the_registry_of_stand_ins():
     report = report_of([workload("web", container={"image": "backend:latest"}), service("web")], "spike")
     assert report.rows[0].images == ("backend:latest",)
     assert "needs no manual step" in str(report.assumptions)
 
 
+@pytest.mark.soak
 def test_a_lasting_failure_states_its_cause_and_does_not_blame_the_replicas():
     report = report_of(database(mode="ReadWriteOnce"), "drain", rate=5)
     (finding,) = Report.from_json(report.to_json()).findings
@@ -92,6 +97,7 @@ def test_a_rollout_that_a_quota_blocks_blames_neither_a_pod_nor_the_claim():
     assert " quota" not in finding.cause["en"]
 
 
+@pytest.mark.soak
 def test_a_blocked_drain_does_not_cite_the_budget_of_another_workload():
     objects = []
     for name in ("api", "web"):
@@ -104,6 +110,7 @@ def test_a_blocked_drain_does_not_cite_the_budget_of_another_workload():
     assert "api" not in web.cause["en"]
 
 
+@pytest.mark.soak
 def test_an_ended_failure_does_not_cite_the_incident_of_another_workload():
     chaos = named(
         "chaos-mesh.org/v1alpha1",

@@ -20,6 +20,7 @@ DATABASE = [
 ]
 
 
+@pytest.mark.soak
 def test_a_pod_with_a_zonal_disk_recovers_from_a_drain():
     report = report_of(DATABASE, "drain")
     assert 0 < report.rows[0].figures.outage_s < 60
@@ -34,6 +35,7 @@ def test_a_variable_makes_a_database_a_dependency():
     assert report.has_calculated_failures
 
 
+@pytest.mark.soak
 def test_one_trial_gives_a_patch_to_each_server_beside_a_database(monkeypatch):
     copies, deploy = [], trials.deploy
     monkeypatch.setattr(trials, "deploy", lambda *arguments: copies.append(arguments) or deploy(*arguments))
@@ -42,11 +44,13 @@ def test_one_trial_gives_a_patch_to_each_server_beside_a_database(monkeypatch):
     assert (len(row.advice), len(copies)) == (2, 1)
 
 
+@pytest.mark.soak
 def test_a_finding_names_the_disk_that_prevents_a_recovery():
     (finding,) = report_of(DATABASE, "node").findings
     assert "attached" in finding.cause["en"]
 
 
+@pytest.mark.soak
 def test_a_row_does_not_blame_one_rollout_for_the_block_of_another():
     blocked = changed(DATABASE, "Deployment", {"spec.strategy": None})
     (row,) = report_of([*blocked, workload("web", container={}), service("web")], "rollout").rows

@@ -17,6 +17,7 @@ from core.analysis.resilience.results import DEFAULT_NODES, Figures, Objective, 
 from core.analysis.resilience.table import WORKERS_MAX, Table
 from core.analysis.resilience.verdicts import row_of
 from tests.support.analysis.resilience.objects import GRACEFUL, PROBE, WEB, manifests, service, workload
+from tests.support.soak import in_soak
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -46,6 +47,7 @@ def test_one_replica_of_an_unknown_image():
     assert Report.from_json(json.loads(json.dumps(report.to_json()))) == report
 
 
+@pytest.mark.soak
 def test_three_graceful_replicas_fail_only_until_a_dead_pod_is_noticed():
     drain, node, crash, rollout, bad_release = report_of(WEB, "drain node crash rollout bad-release").rows
     assert crash.figures.failed == pytest.approx(1.35 * 50 / 3, abs=3)  # 1 s for the kubelet, and 0.35 s for kube-proxy
@@ -59,10 +61,10 @@ def test_three_graceful_replicas_fail_only_until_a_dead_pod_is_noticed():
     ("fault", "objects"),
     [
         ("drain", [workload("db", container={}), service("db")]),
-        ("drain", [workload("db", container={})]),
-        ("rollout", [workload("db", container={}, strategy={"type": "Recreate"})]),
-        ("rollout", [workload("db", "StatefulSet", serviceName="db"), service("db", clusterIP="None")]),
-        ("rollout", [workload("db", "DaemonSet")]),
+        in_soak("drain", [workload("db", container={})]),
+        in_soak("rollout", [workload("db", container={}, strategy={"type": "Recreate"})]),
+        in_soak("rollout", [workload("db", "StatefulSet", serviceName="db"), service("db", clusterIP="None")]),
+        in_soak("rollout", [workload("db", "DaemonSet")]),
     ],
     ids=["service", "worker", "recreate", "headless", "daemonset"],
 )
@@ -80,6 +82,7 @@ def test_a_race_between_a_pre_stop_hook_and_the_start_of_an_unknown_image_is_not
     assert (row.verdict, row.images) == (Verdict.NOT_JUDGED, ("acme/worker:1",))
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("own_probe", "sidecar_port", "verdict"),
     [
@@ -98,6 +101,7 @@ def test_only_a_probe_of_the_server_makes_up_for_its_unknown_start_time(own_prob
     assert row.verdict == verdict
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("container", "verdict", "reason"),
     [({}, Verdict.NOT_JUDGED, "readiness"), (PROBE, Verdict.NOT_JUDGED, "preStop"), (GRACEFUL, Verdict.SURVIVED, "")],
@@ -108,11 +112,13 @@ def test_a_service_does_not_survive_merely_because_it_gets_no_requests(container
     assert [(row.verdict, reason in row.reason) for row in report.rows] == [(verdict, True)] * 2
 
 
+@pytest.mark.soak
 def test_a_pre_stop_hook_without_a_readiness_probe_is_not_enough():
     web = workload("web", container={"lifecycle": GRACEFUL["lifecycle"]}, replicas=3)
     assert [row.verdict for row in report_of([web, service("web")], "drain rollout").rows] == [Verdict.NOT_JUDGED] * 2
 
 
+@pytest.mark.soak
 def test_a_read_write_once_volume_ties_a_pod_to_its_node():
     spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
     claim = {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data"}, "spec": spec}
@@ -125,6 +131,7 @@ def test_a_read_write_once_volume_ties_a_pod_to_its_node():
     assert (rollout.verdict, "ReadWriteOnce" in rollout.reason) == (Verdict.NOT_JUDGED, True)
 
 
+@pytest.mark.soak
 def test_a_blocked_drain_names_the_budget():
     spec = {"maxUnavailable": 0, "selector": {"matchLabels": {"app": "web"}}}
     budget = {"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "all"}, "spec": spec}
@@ -132,6 +139,7 @@ def test_a_blocked_drain_names_the_budget():
     assert (row.verdict, row.blockers, row.figures.failed) == (Verdict.BLOCKED, ("PodDisruptionBudget all",), 0)
 
 
+@pytest.mark.soak
 def test_a_bare_pod_blocks_a_drain_and_has_no_rollout():
     pod = workload("web")["spec"]["template"] | {"apiVersion": "v1", "kind": "Pod"}
     pod["metadata"]["name"] = "web"
@@ -139,12 +147,14 @@ def test_a_bare_pod_blocks_a_drain_and_has_no_rollout():
     assert (drain.blockers, drain.figures.is_ongoing, rollout.verdict) == (("Pod web",), True, Verdict.NOT_JUDGED)
 
 
+@pytest.mark.soak
 def test_a_rollout_without_room_for_its_new_pod_is_blocked():
     container = GRACEFUL | {"ports": [{"containerPort": 8080, "hostPort": 8080}]}
     (row,) = report_of([workload("web", container=container, replicas=3), service("web")], "rollout", nodes=3).rows
     assert row.verdict == Verdict.BLOCKED
 
 
+@pytest.mark.soak
 def test_a_run_waits_for_a_slow_rollout_or_is_not_judged(monkeypatch):
     objects = [workload("web", minReadySeconds=330), service("web")]
     (row,) = report_of(objects, "rollout").rows
@@ -154,6 +164,7 @@ def test_a_run_waits_for_a_slow_rollout_or_is_not_judged(monkeypatch):
     assert report_of(objects, "rollout").rows[0].verdict == Verdict.NOT_JUDGED
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("optional", "verdict"), [("true", Verdict.SURVIVED), ("false", Verdict.FAILED)])
 def test_described_calls_decide_whether_a_dependency_matters(optional, verdict):
     calls = f'calls = [{{ url = "http://db/", timeout = "200ms", optional = {optional} }}]'
@@ -161,6 +172,7 @@ def test_described_calls_decide_whether_a_dependency_matters(optional, verdict):
     assert [(row.target, row.verdict) for row in report.rows] == [("service/default/db", verdict)] * 2
 
 
+@pytest.mark.soak
 def test_a_spike_overloads_a_described_image_at_its_cpu_limit():
     limited = workload("web", container={"resources": {"limits": {"cpu": "500m"}}})
     assert report_of([limited, service("web")], "spike", web='cpu = "5ms"').rows[0].verdict == Verdict.FAILED
@@ -218,7 +230,9 @@ CLEARING = admission_policy(
 WITHOUT_ROOM = workload("web", container={"ports": [{"containerPort": 8080, "hostPort": 8080}]}, replicas=3)
 
 
-@pytest.mark.parametrize("objects", [[WITHOUT_ROOM, service("web")], WEB + CLEARING], ids=["pending", "mutated"])
+@pytest.mark.parametrize(
+    "objects", [[WITHOUT_ROOM, service("web")], in_soak(WEB + CLEARING)], ids=["pending", "mutated"]
+)
 def test_a_bad_release_that_never_runs_is_not_judged(objects):
     (row,) = report_of(objects, "bad-release", nodes=3).rows
     assert (row.verdict, row.reason) == (Verdict.NOT_JUDGED, "No Pod of the defective release started.")
@@ -255,6 +269,7 @@ def test_assumptions_and_refused_faults_show_no_secret():
     assert token not in json.dumps(report.to_json())
 
 
+@pytest.mark.soak
 def test_a_low_rate_does_not_hide_a_brief_outage():
     objects = [workload("web", container=PROBE, replicas=3), service("web")]
     *_, report = analyze(manifests(objects), Options(rate=1, faults=("drain",), advice=False))

@@ -11,6 +11,7 @@ from core.analysis.resilience.results import Objective, Options, Report, Verdict
 from core.analysis.resilience.verdicts import row_of
 from tests.support.analysis.resilience.designs import DISK
 from tests.support.analysis.resilience.objects import GRACEFUL, PROBE, WEB, manifests, service, workload
+from tests.support.soak import in_soak
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -47,8 +48,8 @@ def members(image, replicas, volume=None, **spec):
     ("image", "volume", "fault"),
     [
         ("kafka", {"emptyDir": {}}, "rollout"),
-        ("etcd", {"emptyDir": {}}, "rollout"),
-        ("etcd", {"hostPath": {"path": "/srv"}}, "drain"),
+        in_soak("etcd", {"emptyDir": {}}, "rollout"),
+        in_soak("etcd", {"hostPath": {"path": "/srv"}}, "drain"),
     ],
 )
 def test_a_store_that_loses_the_data_of_a_member_does_not_pass(image, volume, fault):
@@ -57,7 +58,7 @@ def test_a_store_that_loses_the_data_of_a_member_does_not_pass(image, volume, fa
     assert row.reason.startswith("A member of StatefulSet db loses its data")
 
 
-@pytest.mark.parametrize("fault", ["drain", "rollout"])
+@pytest.mark.parametrize("fault", [in_soak("drain"), "rollout"])
 def test_a_short_outage_that_loses_the_only_copy_misses_the_objective(fault):
     row, _ = run(members("postgres", 1, {"emptyDir": {}}), fault)
     assert row.figures.outage_s < 120
@@ -65,6 +66,7 @@ def test_a_short_outage_that_loses_the_only_copy_misses_the_objective(fault):
     assert row.lost_data == (MEMBERS,)
 
 
+@pytest.mark.soak
 def test_two_members_lose_their_majority_and_their_requests():
     row, (measured,) = run(members("zookeeper", 2), "bad-release")
     assert (measured.lost_majority, measured.lost_data) == ((MEMBERS,), ())
@@ -75,12 +77,12 @@ def test_two_members_lose_their_majority_and_their_requests():
     ("image", "replicas", "verdict"),
     [
         ("zookeeper", 2, Verdict.FAILED),
-        ("zookeeper", 3, Verdict.SURVIVED),
-        ("ledger", 2, Verdict.NOT_JUDGED),
-        ("ledger", 3, Verdict.SURVIVED),
-        ("mariadb-galera", 2, Verdict.NOT_JUDGED),
-        ("kafka", 3, Verdict.NOT_JUDGED),
-        ("postgres", 3, Verdict.NOT_JUDGED),
+        in_soak("zookeeper", 3, Verdict.SURVIVED),
+        in_soak("ledger", 2, Verdict.NOT_JUDGED),
+        in_soak("ledger", 3, Verdict.SURVIVED),
+        in_soak("mariadb-galera", 2, Verdict.NOT_JUDGED),
+        in_soak("kafka", 3, Verdict.NOT_JUDGED),
+        in_soak("postgres", 3, Verdict.NOT_JUDGED),
     ],
 )
 def test_the_rollout_of_a_replicated_stateful_set(image, replicas, verdict):
@@ -89,7 +91,7 @@ def test_the_rollout_of_a_replicated_stateful_set(image, replicas, verdict):
 
 
 @pytest.mark.parametrize(
-    ("fault", "path", "lost"), [("rollout", "/data", (DB,)), ("crash", "/data", ()), ("crash", "/tmp", (DB,))]
+    ("fault", "path", "lost"), [in_soak("rollout", "/data", (DB,)), ("crash", "/data", ()), ("crash", "/tmp", (DB,))]
 )
 def test_an_empty_dir_outlasts_a_container_but_not_its_pod(fault, path, lost):
     container = GRACEFUL | {"image": "acme/postgres:1", "volumeMounts": [{"name": "v", "mountPath": path}]}
@@ -98,6 +100,7 @@ def test_an_empty_dir_outlasts_a_container_but_not_its_pod(fault, path, lost):
     assert (row.verdict, measured.lost_data) == (Verdict.FAILED, lost)
 
 
+@pytest.mark.soak
 def test_each_workload_has_its_own_outage_and_a_request_fails_once():
     row, runs = run([*WEB, *RECREATED], "node", calls=CALLS, services=("web",))
     web = next(each.workloads[FRONT] for each in runs if FRONT in each.workloads)
@@ -115,6 +118,7 @@ def test_a_simulated_caller_is_not_blamed_for_its_dependency():
     assert list(measured.workloads) == [DB]
 
 
+@pytest.mark.soak
 def test_a_backend_without_users_or_a_hook_fails_briefly():
     objects = [*WEB, workload("db", container=PROBE, replicas=3), service("db")]
     row, (measured,) = run(objects, "rollout", DB, CALLS, services=("web",))
@@ -122,6 +126,7 @@ def test_a_backend_without_users_or_a_hook_fails_briefly():
     assert 0 < measured.workloads[DB].outage_share < 0.5
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("fault", "verdict", "failed"), [("lost", Verdict.FAILED, 3000), ("slow", Verdict.NOT_JUDGED, 0)]
 )
@@ -134,7 +139,7 @@ def test_an_assumed_call_decides_only_the_loss_of_a_dependency(fault, verdict, f
     ("others", "services"),
     [
         ([workload("db", container={"image": "busybox:1.36", "command": ["sleep", "86400"], "ports": []})], ()),
-        (RECREATED, ("web",)),
+        in_soak(RECREATED, ("web",)),
     ],
     ids=["idle", "not selected"],
 )
@@ -144,6 +149,7 @@ def test_an_unrelated_workload_has_an_outage_that_the_row_does_not_count(others,
     assert row.verdict == Verdict.SURVIVED
 
 
+@pytest.mark.soak
 def test_an_independent_service_does_not_dilute_the_share():
     row, _ = run([*WEB, *RECREATED], "bad-release", DB)
     assert row.figures.outage_share > 0.95

@@ -21,6 +21,7 @@ from tests.support.analysis.resilience.designs import (
     server,
     text_of,
 )
+from tests.support.soak import sweep
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -52,9 +53,11 @@ WEAKENED = [
     ("quorum", STORE, {SPREADING: None}, "node", "no-spreading", SPREADING),
     ("quorum", BUDGET, {"spec.maxUnavailable": 2}, "drain", "loose-budget", "spec.maxUnavailable"),
 ]
+CHECKED = [case for case in WEAKENED if case[4] in ("no-pre-stop", "blocking-budget", "too-few-members")]
 WITHOUT_PATCH = ("wrong-readiness-probe", "one-node", "one-zone", "dependent-liveness-probe", "too-few-members")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("design", DESIGNS)
 def test_a_sound_design_has_only_one_unavoidable_finding_for_each_workload(design):
     report = report_of(DESIGNS[design], advice=True)
@@ -63,7 +66,7 @@ def test_a_sound_design_has_only_one_unavoidable_finding_for_each_workload(desig
     assert [row.fault for row in report.extra_rows] == ["drain-all"]
 
 
-@pytest.mark.parametrize("case", WEAKENED, ids=lambda case: f"{case[0]}-{case[4]}")
+@pytest.mark.parametrize("case", sweep(WEAKENED, checked=CHECKED), ids=lambda case: f"{case[0]}-{case[4]}")
 def test_a_missing_safeguard_gives_the_finding_for_its_field(case):
     design, kind, values, fault, weakness, path = case
     (finding,) = avoidable(report_of(changed(DESIGNS[design], kind, values), fault, advice=True))
@@ -90,6 +93,7 @@ def test_a_single_database_loses_its_data_and_does_not_hide_its_caller():
     assert report.extra_rows == ()
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("is_lucky", [False, True])
 def test_a_claim_that_blocks_a_rollout_gets_the_recreate_strategy(is_lucky):
     values = {
@@ -117,6 +121,7 @@ def test_a_bare_pod_is_a_finding_unless_it_is_idle():
     assert (finding.workload, finding.weakness) == ("Pod/default/web", "bare-pod")
 
 
+@pytest.mark.soak
 def test_a_sidecar_needs_a_probe_unless_it_only_exports_metrics():
     deployment, service, _ = server("web")
     service["spec"]["ports"][0]["name"] = "http"
@@ -130,6 +135,7 @@ def test_a_sidecar_needs_a_probe_unless_it_only_exports_metrics():
     assert [name.rpartition("/")[2] for name in report.rows[0].targets] == ["main", "admin"]
 
 
+@pytest.mark.soak
 def test_a_failure_without_a_known_cause_blames_no_field():
     spec = {"action": "pod-kill", "mode": "all", "selector": {"labelSelectors": {"app": "web"}}}
     chaos = named("chaos-mesh.org/v1alpha1", "PodChaos", "all", **spec)
@@ -138,6 +144,7 @@ def test_a_failure_without_a_known_cause_blames_no_field():
     assert "readiness probe" in finding.cause["en"]
 
 
+@pytest.mark.soak
 @pytest.mark.system
 def test_the_patches_of_similar_workloads_in_one_file_apply_in_any_order(tmp_path):
     values = {"spec.replicas": 1, SPREADING: None, PROBE: None, f"{CONTAINER}.lifecycle": None}

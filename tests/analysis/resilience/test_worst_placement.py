@@ -22,6 +22,7 @@ from core.lib.kube.requests import Request
 from core.lib.kube.wellknown import HOSTNAME, ZONE
 from core.simulator.jobs.runner import state_of
 from tests.support.analysis.resilience.inputs.samples import deployed, manifest, read, web
+from tests.support.soak import in_soak
 from tests.support.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -46,11 +47,11 @@ def placement(runner):
     ("container", "pod", "target", "assumptions"),
     [
         ("", spread("ScheduleAnyway", app="other"), "node/worker-1", 0),
-        ("", spread("ScheduleAnyway"), None, 1),
-        ("", spread("DoNotSchedule"), None, 0),
-        ("", ANTI_AFFINITY % ("required", TERM), "zone/zone-a", 0),
+        in_soak("", spread("ScheduleAnyway"), None, 1),
+        in_soak("", spread("DoNotSchedule"), None, 0),
+        in_soak("", ANTI_AFFINITY % ("required", TERM), "zone/zone-a", 0),
         ("", ANTI_AFFINITY % ("preferred", f"{{weight: 1, podAffinityTerm: {TERM}}}"), "zone/zone-a", 1),
-        ("ports: [{containerPort: 80, hostPort: 8080}]", "", "zone/zone-a", 0),
+        in_soak("ports: [{containerPort: 80, hostPort: 8080}]", "", "zone/zone-a", 0),
     ],
 )
 def test_filters_and_preferences_limit_the_packing(container, pod, target, assumptions):
@@ -60,6 +61,7 @@ def test_filters_and_preferences_limit_the_packing(container, pod, target, assum
     assert len(list(preference_assumptions(baseline))) == assumptions
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("policy", ["OrderedReady", "Parallel"])
 def test_zonal_volumes_follow_their_members(policy):
     fields = f"spec:\n  podManagementPolicy: {policy}\n  volumeClaimTemplates: [{CLAIM}]\n"
@@ -89,7 +91,7 @@ def test_a_live_cluster_is_packed_and_then_schedules_normally():
         assert len(placement(runner)) == 2
 
 
-@pytest.mark.parametrize(("available", "verdict"), [(0, "failed"), (1, "survived"), (2, "blocked")])
+@pytest.mark.parametrize(("available", "verdict"), [in_soak(0, "failed"), in_soak(1, "survived"), (2, "blocked")])
 def test_only_a_budget_protects_slow_replicas_from_an_upgrade(available, verdict):
     spec = {"minAvailable": available, "selector": {"matchLabels": {"app": "web"}}}
     budget = manifest("PodDisruptionBudget", "web", "policy/v1", spec=spec) if available else ""
@@ -107,6 +109,7 @@ def test_only_a_budget_protects_slow_replicas_from_an_upgrade(available, verdict
     assert row.reason == "".join(f"The drain of {node} is blocked by PodDisruptionBudget web." for node in cordoned)
 
 
+@pytest.mark.soak
 def test_a_placement_that_cannot_be_built_is_not_judged_and_misses_no_objective(monkeypatch):
     monkeypatch.setattr(f"{worst_placement.__module__}.SECONDS_MAX", 0)
     *_, report = analyze(read(web(SLOW, replicas=2)), Options(faults=("drain",), advice=False), workers=1)

@@ -7,6 +7,7 @@ from tests.support.analysis.incidents.manifests import claim, client, manifest, 
 from tests.support.analysis.incidents.readers import causes, why
 from tests.support.analysis.why.outlook import get
 from tests.support.analysis.why.typed_calls import typed
+from tests.support.soak import in_soak
 from tests.support.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -29,7 +30,7 @@ def described(description, probes):
     return cluster(image, workload(container=f"image: 'acme.example/wiki:1', {probes}"), 100)
 
 
-@pytest.mark.parametrize("backend", [[], [service("old")], [service("old"), workload("old")]])
+@pytest.mark.parametrize("backend", [[], in_soak([service("old")]), in_soak([service("old"), workload("old")])])
 def test_an_older_ingress_shadows_a_rule(backend):
     text = why(typed(cluster(*backend, ingress("old"), 5, workload(), service(), ingress("web"), 20), CURL))
     assert "default/web also has a rule for wiki.example/docs, but the older Ingress default/old" in text
@@ -59,7 +60,9 @@ def test_a_slow_start_is_not_blamed_on_the_port():
     assert "tcpSocket.port" not in text
 
 
-@pytest.mark.parametrize(("path", "advice"), [("/admin", "This path requires a login"), ("/gone", "provide that page")])
+@pytest.mark.parametrize(
+    ("path", "advice"), [("/admin", "This path requires a login"), in_soak("/gone", "provide that page")]
+)
 def test_a_wrong_path_names_all_its_probes_and_a_path_that_works(path, advice):
     probes = ", ".join(f"{kind}Probe: {{httpGet: {{path: {path}, port: 80}}}}" for kind in ("startup", "readiness"))
     text = why(described('responses = [{path = "/admin", status = 401}, {path = "/ping"}]', probes))
@@ -97,7 +100,7 @@ def test_a_job_with_a_server_needs_a_sidecar():
     ("rule", "advice"),
     [
         ("from: [{namespaceSelector: {matchLabels: {a: b}}}]", "or select it with kubernetes.io/metadata.name=default"),
-        ("ports: [{port: 9000}]", "but a policy applies to the Pod's port, which is 80"),
+        in_soak("ports: [{port: 9000}]", "but a policy applies to the Pod's port, which is 80"),
     ],
 )
 def test_the_advice_for_a_policy_names_the_part_that_misses(rule, advice):

@@ -9,6 +9,7 @@ from core.lib.kube.objects import Obj
 from tests.support.analysis.incidents.manifests import claim, client, manifest, service, workload
 from tests.support.analysis.incidents.readers import why
 from tests.support.analysis.why.lookups import GATEWAY_API, INSTALL_GATEWAYS, binding, role, route, run, staged
+from tests.support.soak import sweep
 from tests.support.world import World, played_once
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -274,7 +275,20 @@ def line_of(step: str | Obj) -> str:
     return step if isinstance(step, str) else f"k apply -f - <<'END'\n{json.dumps(step)}\nEND"
 
 
-@pytest.mark.parametrize("name", CASES)
+@pytest.mark.parametrize(
+    "name",
+    sweep(
+        CASES,
+        checked=[
+            "encoded twice",
+            "binding elsewhere",
+            "Secrets elsewhere",
+            "Secret elsewhere",
+            "claim elsewhere",
+            "URL as a host",
+        ],
+    ),
+)
 def test_the_commands_of_the_only_plausible_fix_end_the_mistake(name: str) -> None:
     case = CASES[name]
     world = staged(empty(), "\n".join([*map(line_of, case.steps), "true"]), seconds=70)

@@ -8,6 +8,7 @@ from tests.support.analysis.incidents.readers import agreed_incidents, why
 from tests.support.analysis.why.outlook import get
 from tests.support.linux.kernel.load.cluster import create, expose
 from tests.support.linux.kernel.load.shop import change, fault, set_env
+from tests.support.soak import in_soak
 from tests.support.traffic.clusters import kubectl
 from tests.support.world import World
 
@@ -28,7 +29,7 @@ def limit(cpu):
     return {"requests": {"cpu": "10m"}, "limits": {"cpu": cpu}}
 
 
-@pytest.mark.parametrize("probe", ["livenessProbe", "startupProbe"])
+@pytest.mark.parametrize("probe", ["livenessProbe", in_soak("startupProbe")])
 def test_a_probe_kills_a_start_that_a_lower_limit_has_slowed(probe):
     probes = {name: {"tcpSocket": {"port": 80}} for name in (probe, "readinessProbe")}
     world = deployed("start_cpu = 5", resources=limit("1"), **probes)
@@ -61,7 +62,7 @@ def test_a_finished_start_is_not_blamed_for_a_wrong_port():
     assert "CPU" not in text
 
 
-@pytest.mark.parametrize(("cpu", "rate", "incidents"), [("5ms", "8", 0), ("60ms", "1", 1)])
+@pytest.mark.parametrize(("cpu", "rate", "incidents"), [("5ms", "8", 0), in_soak("60ms", "1", 1)])
 def test_why_points_to_throttling_below_the_limit(cpu, rate, incidents):
     world = deployed(f'[[responses]]\ncpu = "{cpu}"', resources=limit("100m"))
     fault(world, "load", "service/default/web", rate)

@@ -13,6 +13,7 @@ from core.simulator.faults import NothingToDo
 from tests.support.analysis.incidents.manifests import claim, client, manifest, service, workload
 from tests.support.analysis.incidents.readers import why
 from tests.support.analysis.why.lookups import binding, gateway, role, route, staged
+from tests.support.soak import sweep
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World, played_once
 
@@ -182,6 +183,15 @@ CASES = {
     ),
 }
 
+# One case for each harm: a wider permission, a copied key, another claim's data, hidden data, and a leaked Secret.
+CHECKED = [
+    "administrator's binding for default",
+    "private key of another namespace",
+    "volume of an earlier claim",
+    "database in a subdirectory",
+    "annotation that repeats a Secret",
+]
+
 
 @played_once
 def empty() -> World:
@@ -194,7 +204,7 @@ def line_of(step: str | Obj) -> str:
     return step if isinstance(step, str) else f"k apply -f - <<'END'\n{json.dumps(step)}\nEND"
 
 
-@pytest.mark.parametrize("name", CASES)
+@pytest.mark.parametrize("name", sweep(CASES, checked=CHECKED))
 def test_a_fix_that_can_be_wrong_is_not_offered(name: str) -> None:
     case = CASES[name]
     text = why(staged(empty(), "\n".join([*map(line_of, case.steps), "true"]), seconds=70), "--fix")

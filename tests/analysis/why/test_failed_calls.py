@@ -240,6 +240,7 @@ def test_a_problem_ends_with_its_repair_although_the_loop_is_slow():
     assert not explanations(world)
 
 
+@pytest.mark.soak
 def test_the_wording_of_failed_calls():
     world = play()
     world.run(46)

@@ -37,6 +37,7 @@ def test_the_pane_shows_the_queue_of_coredns_and_commands_for_its_pods():
     assert "kubectl top pods -l k8s-app=kube-dns -n kube-system" in pane
 
 
+@pytest.mark.soak
 def test_a_pod_that_crashes_on_a_lookup_leads_to_the_flood():
     world = with_web()
     run(world, f"{LIMIT}cpu=100m,memory=1Gi; sleep 20")

@@ -12,6 +12,7 @@ from tests.support.analysis.incidents.fix_cases import claim, manifest, play, po
 from tests.support.analysis.incidents.readers import why
 from tests.support.analysis.why.phrases import expected_phrases
 from tests.support.linux.programs.node.shell import on_workstation
+from tests.support.soak import in_soak
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World, played_once
 
@@ -110,9 +111,9 @@ def test_the_story_names_the_mistake(steps, right, wrong):
     ("steps", "command", "times", "part"),
     [
         ([EXPOSE, policy("Ingress")], "wget web", 2, "NetworkPolicy default/deny"),
-        ([EXPOSE, policy("Egress")], "wget web", 4, "UDP port 53"),
-        ([f"{EXPOSE} --target-port=81", policy("Ingress")], "wget -T 3 web", 4, "NetworkPolicy default/deny"),
-        ([f"{EXPOSE} --target-port=81"], "wget web; sleep 3", 1, "targetPort 81"),
+        in_soak([EXPOSE, policy("Egress")], "wget web", 4, "UDP port 53"),
+        in_soak([f"{EXPOSE} --target-port=81", policy("Ingress")], "wget -T 3 web", 4, "NetworkPolicy default/deny"),
+        in_soak([f"{EXPOSE} --target-port=81"], "wget web; sleep 3", 1, "targetPort 81"),
         ([EXPOSE], "wget wbe", 5, "closest match is web"),
     ],
 )
@@ -138,11 +139,13 @@ def test_an_incident_of_typed_calls_gets_a_fix():
     assert [each.title for each in result_in(world).fix.diff] == ["Delete NetworkPolicy default/deny"]
 
 
+@pytest.mark.soak
 def test_a_typed_call_does_not_prevent_a_fix():
     world = typed(play(cluster(), WEB, f"{EXPOSE} --target-port=81", 70), "wget web", 5)
     assert result_in(world).fix
 
 
+@pytest.mark.soak
 def test_an_edit_is_not_blamed_for_the_next_mistake():
     volumes = [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]
     web = script("sleep 9999", "alpine", volumes=volumes, volumeMounts=[{"name": "data", "mountPath": "/d"}])
@@ -158,7 +161,7 @@ def test_the_summary_names_the_field():
     assert "containers[0].command" in story_of(view, incidents(view)[0]).summary
 
 
-@pytest.mark.parametrize(("port", "pause", "origin"), [(80, 30, Origin.CHANGE), (81, 1, Origin.NEW)])
+@pytest.mark.parametrize(("port", "pause", "origin"), [(80, 30, Origin.CHANGE), in_soak(81, 1, Origin.NEW)])
 def test_a_policy_that_drops_the_first_call_is_the_cause(port, pause, origin):
     world = play(cluster(), WEB, f"{EXPOSE} --target-port={port}", pause, policy("Ingress"), 70)
     (incident,) = incidents(view := view_of(typed(world, "wget web", 2)))
@@ -166,7 +169,7 @@ def test_a_policy_that_drops_the_first_call_is_the_cause(port, pause, origin):
     assert view.now - incident.since > 100
 
 
-@pytest.mark.parametrize(("port", "origin"), [(80, Origin.CHANGE), (81, Origin.NEW)])
+@pytest.mark.parametrize(("port", "origin"), [(80, Origin.CHANGE), in_soak(81, Origin.NEW)])
 def test_an_idle_service_has_worked_only_if_an_earlier_port_is_open(port, origin):
     patch = """patch svc web -p '{"spec":{"ports":[{"port":80,"targetPort":82}]}}'"""
     world = play(cluster(), WEB, f"{EXPOSE} --target-port={port}", 70, patch, 20)

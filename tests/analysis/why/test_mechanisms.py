@@ -14,12 +14,14 @@ from tests.support.analysis.incidents.generator import DEPLOYMENTS, running
 from tests.support.analysis.incidents.readers import causes, why
 from tests.support.analysis.why.outlook import get, inject, web_cluster
 from tests.support.linux.kernel.load.shop import change, fault, scale, shop
+from tests.support.soak import in_soak
 from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
 
+@pytest.mark.soak
 def test_a_default_priority_class_is_named_for_the_preemptions_that_it_causes():
     world = World(members=1)
     kubectl(world, "create deployment big --image=nginx --replicas=0")
@@ -48,6 +50,7 @@ def test_an_autoscaler_names_the_write_that_overrode_it():
     assert causes(world) == []
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("namespace", "direction"), [("default", "Egress"), ("kube-system", "Ingress")])
 def test_a_failed_lookup_is_explained_by_the_policy(namespace, direction):
     spec = {"podSelector": {}, "policyTypes": [direction], direction.lower(): [{"ports": [{"port": 53}]}]}
@@ -57,7 +60,7 @@ def test_a_failed_lookup_is_explained_by_the_policy(namespace, direction):
     assert re.search("NetworkPolicy .*only-tcp blocks the DNS queries .*UDP port 53", why(world, "service/storefront"))
 
 
-@pytest.mark.parametrize("name", ["catalog", "redis"])
+@pytest.mark.parametrize("name", ["catalog", in_soak("redis")])
 def test_a_changed_service_port_is_explained(name):
     [port] = (world := shop()).get("services", "default", name)["spec"]["ports"]
     world.patch("services", "default", name, {"spec": {"ports": [port | {"port": 81}]}})
@@ -81,6 +84,7 @@ def with_webhook(policy: str, layout: str) -> tuple[World, str]:
     return world, node
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("layout", ["managed", "kubeadm"])
 @pytest.mark.parametrize("policy", ["Fail", "Ignore"])
 def test_a_webhook_that_keeps_the_leaders_from_their_leases_is_explained(policy, layout):
@@ -100,6 +104,7 @@ def test_a_webhook_that_never_worked_is_the_cause_of_lost_leases():
     assert causes(world) == ["create ValidatingWebhookConfiguration policy"]
 
 
+@pytest.mark.soak
 def test_a_paused_rollout_waits_and_is_no_incident():
     kubectl(world := web_cluster(), "rollout pause deployment web")
     world.run(5)
@@ -127,6 +132,7 @@ def test_a_pause_that_leaves_no_pods_is_the_cause():
     assert causes(world) == ["update Deployment web"]
 
 
+@pytest.mark.soak
 def test_a_rollout_with_rare_probes_is_no_incident():
     probe = {"tcpSocket": {"port": 80}, "initialDelaySeconds": 5, "periodSeconds": 150}
     change(world := web_cluster(), "web", readinessProbe=probe)
@@ -143,6 +149,7 @@ def test_the_command_line_is_translated_as_an_actor():
     assert (text.count("Kommandozeile"), text.count("command line")) == (1, 0)
 
 
+@pytest.mark.soak
 def test_the_log_of_a_server_shows_its_overload():
     (world := shop()).run(30)
     assert "cluster-viz:" not in kubectl(world, "logs deployment/cart")
@@ -151,6 +158,7 @@ def test_the_log_of_a_server_shows_its_overload():
     assert re.search(r"cluster-viz: overloaded: \d+ requests", kubectl(world, "logs deployment/cart"))
 
 
+@pytest.mark.soak
 def test_a_proxy_that_keeps_the_address_of_a_deleted_service_is_explained():
     kubectl(world := running("notes"), "delete service api")
     world.run(75)

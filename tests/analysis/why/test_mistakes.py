@@ -299,6 +299,7 @@ def test_the_object_that_almost_fits_is_shown_with_what_decides():
     assert proposed_corrections(view, NEAR_MISSES) == {"secret", "map", "kind", "probe"}
 
 
+@pytest.mark.soak
 def test_a_crash_loop_has_one_explanation_in_every_phase():
     world, seen = world_with(CRASH_LOOPS), {name: set() for name in CRASH_LOOPS}
     for _ in range(16):

@@ -9,6 +9,7 @@ from core.lib.kube.node_pools import NODE_POOLS
 from tests.support.analysis.incidents.readers import causes
 from tests.support.analysis.why.asked import asked
 from tests.support.kubernetes.autoscaling import PREFIX, Autoscaled, pod_spec
+from tests.support.soak import in_soak
 
 pytestmark = pytest.mark.django_db
 SCRATCH = {"volumes": [{"name": "tmp", "emptyDir": {}}]}
@@ -53,18 +54,18 @@ def edit_pool(**spec):
     ("change", "text", "cause"),
     [
         (edit_pool(maxSize=1), "The node pool worker cannot grow: it has reached its maxSize of 1", "NodePool worker"),
-        (lambda world: world.fault("fail-create", "nodepool/worker"), "is in back-off for another", "worker"),
+        in_soak(lambda world: world.fault("fail-create", "nodepool/worker"), "is in back-off for another", "worker"),
         (
             lambda world: world.fault("fail-join", "nodepool/worker"),
             "The new machine worker-2 has not become a node (JoinFailed): ",
             "worker",
         ),
-        (
+        in_soak(
             lambda world: world.fault("pause", "cluster-autoscaler"),
             "No nodes are added or removed: the cluster autoscaler has been paused",
             "cluster-autoscaler",
         ),
-        (
+        in_soak(
             lambda world: world.set_flags(speed="2"),
             "The cluster autoscaler rejects its ConfigMap: “unknown flag, or not simulated: --speed",
             "ConfigMap",
@@ -84,7 +85,7 @@ def test_the_obstacle_to_a_scale_up_is_the_cause(change, text, cause):
     assert cause in found
 
 
-@pytest.mark.parametrize("replicas", [0, 1])
+@pytest.mark.parametrize("replicas", [in_soak(0), 1])
 def test_an_edit_of_a_pools_labels_is_the_cause(replicas):
     world = Autoscaled()
     world.add_pool("batch", labels={"team": "a"})
@@ -210,7 +211,7 @@ def test_the_surge_node_of_a_blocked_rollout_stays():
     assert "The node pool worker must first finish replacing or removing a node" in why(world, "node/worker-3")
 
 
-@pytest.mark.parametrize("verb", ["fail-create", "fail-join"])
+@pytest.mark.parametrize("verb", ["fail-create", in_soak("fail-join")])
 def test_the_advice_for_a_cloud_fault_is_not_to_add_a_node(verb):
     world = Autoscaled()
     world.fault(verb, "nodepool/worker")

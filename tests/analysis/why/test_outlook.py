@@ -10,6 +10,7 @@ from core.simulator.engine.loop.maintenance import RELIST_EVERY
 from core.web.dashboard.outlook import outlook_fields
 from tests.support.analysis.why.outlook import get, inject, web_cluster
 from tests.support.linux.kernel.load.shop import shop
+from tests.support.soak import in_soak
 from tests.support.web.dashboard.demo import moment_of
 from tests.support.world import World
 
@@ -51,19 +52,21 @@ def test_each_timer_of_a_node_failure_fires_when_the_line_says():
             ["kill node/worker-1", "kill etcd-1", "kill etcd-2"],
             "etcd-1 is stopped. etcd-2 is stopped. Writes and consistent reads resume",
         ),
-        (["kill etcd-1"], "etcd-1 is not responding. etcd still has a quorum: 2 of 3 members"),
-        (["kill apiserver"], "The API server is stopped. Pods keep running"),
+        in_soak(["kill etcd-1"], "etcd-1 is not responding. etcd still has a quorum: 2 of 3 members"),
+        in_soak(["kill apiserver"], "The API server is stopped. Pods keep running"),
         (
             ["kill node/worker-1", "kill controller-manager"],
             "The controller manager is stopped. Pods keep running, but lost",
         ),
-        (["kill kube-proxy/worker-1"], "worker-1 is stopped. The node's rules for Services are no longer"),
-        (["kill scheduler"], "The scheduler is stopped. Pods keep running, but new ones stay Pending."),
-        (["partition node/worker-1 apiserver"], "worker-1 and the API server is partitioned. Kubernetes still"),
-        (["partition node/worker-1 node/worker-2"], "web are failing. The network link between worker-1 and worker-2"),
-        (["partition etcd-1 etcd-2"], "etcd-1 is partitioned from etcd-2."),
+        in_soak(["kill kube-proxy/worker-1"], "worker-1 is stopped. The node's rules for Services are no longer"),
+        in_soak(["kill scheduler"], "The scheduler is stopped. Pods keep running, but new ones stay Pending."),
+        in_soak(["partition node/worker-1 apiserver"], "worker-1 and the API server is partitioned. Kubernetes still"),
+        in_soak(
+            ["partition node/worker-1 node/worker-2"], "web are failing. The network link between worker-1 and worker-2"
+        ),
+        in_soak(["partition etcd-1 etcd-2"], "etcd-1 is partitioned from etcd-2."),
         (["kill node/worker-1", "kill node/worker-2"], "Zone east is unreachable: worker-1, worker-2."),
-        (["kill node/worker-1", "kill node/worker-3"], "The nodes worker-1, worker-3 are unreachable."),
+        in_soak(["kill node/worker-1", "kill node/worker-3"], "The nodes worker-1, worker-3 are unreachable."),
     ],
 )
 def test_the_line_names_the_most_urgent_fault(faults, expected):
@@ -78,7 +81,7 @@ def test_the_line_names_the_most_urgent_fault(faults, expected):
     ("container", "cause"),
     [
         ({"image": "nginx:nope"}, "nope"),
-        ({"image": "busybox:1.37", "command": ["sh", "-c", "exit 3"]}, "with code 3"),
+        in_soak({"image": "busybox:1.37", "command": ["sh", "-c", "exit 3"]}, "with code 3"),
     ],
 )
 def test_a_bad_rollout_of_one_replica_has_a_cause_and_a_timer(container, cause):
@@ -92,6 +95,7 @@ def test_a_bad_rollout_of_one_replica_has_a_cause_and_a_timer(container, cause):
     assert "the kubelet" in fields["event"]
 
 
+@pytest.mark.soak
 def test_a_node_without_a_runtime_counts_down_to_the_eviction():
     world = web_cluster()
     inject(world, "kill runtime/worker-2")
@@ -114,6 +118,7 @@ def test_a_new_controller_manager_restarts_the_countdown():
     assert "NotReady" in line(world)
 
 
+@pytest.mark.soak
 def test_two_nodes_fail_as_one_incident():
     world = web_cluster()
     inject(world, "kill node/worker-1", "kill node/worker-2")
@@ -123,6 +128,7 @@ def test_two_nodes_fail_as_one_incident():
     assert "2 Pods were evicted. Replacements ready: 2." in line(world)
 
 
+@pytest.mark.soak
 def test_an_overloaded_service_is_named_at_once_and_then_its_cause():
     world = shop()
     assert line(world) == ""

@@ -35,6 +35,7 @@ from tests.support.analysis.why.lookups import (
     text_of,
 )
 from tests.support.analysis.why.quotations import is_quoted
+from tests.support.soak import sweep
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
 
@@ -330,7 +331,7 @@ def login_clauses(world: World) -> tuple[Clause, ...]:
     return explain_call(view, failure.call).clauses
 
 
-@pytest.mark.parametrize("name", LOGINS)
+@pytest.mark.parametrize("name", sweep(LOGINS, checked=["other key", "line break"]))
 def test_a_refused_login_names_the_near_account(name: str) -> None:
     server, client, expected, has_correction = LOGINS[name]
     clauses = login_clauses(world := with_blog(server, client))

@@ -18,6 +18,7 @@ from tests.support.linux.kernel.load import dns
 from tests.support.linux.kernel.load.shop import set_env, shop
 from tests.support.machine import ROOT
 from tests.support.simulator.engine.faults import fault
+from tests.support.soak import in_soak, sweep
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
 
@@ -196,7 +197,13 @@ TYPED = {
 }
 
 
-@pytest.mark.parametrize("name", TYPED)
+@pytest.mark.parametrize(
+    "name",
+    sweep(
+        TYPED,
+        checked=["port", "node port", "forward", "404", "503", "route backend", "one rule", "bad token", "search"],
+    ),
+)
 def test_one_call_is_explained(name):
     lines, command, expected = TYPED[name]
     world = cluster(*lines, CLIENT)
@@ -265,13 +272,13 @@ def test_an_ingress_without_a_controller_or_a_class():
     assert not problems(world)
 
 
-@pytest.mark.parametrize("layout", ["managed", "kubeadm"])
+@pytest.mark.parametrize("layout", ["managed", in_soak("kubeadm")])
 def test_a_denial_is_no_outage_of_the_api(layout):
     world = cluster(loop(f"curl -k {TOKEN} https://kubernetes/api/v1/services", pause=10), "sleep 45", layout=layout)
     assert list(problems(world)) == ["pod/default/loop"]
 
 
-@pytest.mark.parametrize("pause", [2, 0.01])
+@pytest.mark.parametrize("pause", [2, in_soak(0.01)])
 def test_tls_against_a_plain_port_fails(pause):
     world = cluster(f"{WEB} --port 443 --target-port 80", loop("curl -k https://web", pause=pause), "sleep 45")
     assert "100 %" in problems(world)["service/default/web"]
@@ -293,6 +300,7 @@ def test_a_wrong_service_name_is_a_reference_and_a_typed_name_is_shown():
     assert (reference.is_problem, reference.found[0].name) == (True, "db")
 
 
+@pytest.mark.soak
 def test_a_flood_of_queries_leads_to_ndots():
     world = dns.with_web()
     dns.run(world, f"{dns.LIMIT}cpu=100m; sleep 20")
@@ -305,6 +313,7 @@ def test_a_flood_of_queries_leads_to_ndots():
         assert "Raise" not in text
 
 
+@pytest.mark.soak
 def test_a_service_that_is_not_yet_slow_shows_where_its_time_goes():
     set_env(world := shop(), "payments", BANK_DELAY="150ms")
     world.run(50)

@@ -341,7 +341,7 @@ def test_every_link_of_a_broken_cluster_opens_a_panel(client: Client, wall_clock
         links |= {html.unescape(found).partition("#")[2] for found in LINK.findall(page)}
 
 
-@pytest.mark.parametrize("seed", cases(2, 20))
+@pytest.mark.parametrize("seed", cases(1, 20))
 def test_whatever_breaks_can_be_asked_about(seed: int) -> None:
     draw, world = random.Random(seed), working_world(members=3, workers=3)
     broken(world)

@@ -126,7 +126,7 @@ def heal_everything(world: World) -> None:
         world.patch("nodes", "", node["metadata"]["name"], {"spec": {"unschedulable": None}})
 
 
-@pytest.mark.parametrize("seed", cases(3, 100))
+@pytest.mark.parametrize("seed", cases(1, 100))
 def test_a_broken_and_healed_cluster_converges(seed: int):
     world, draw = World(f"seed-{seed}", workers=4, profile="realistic", seed=seed), random.Random(seed)
     world.run(20)

@@ -28,6 +28,7 @@ from core.teaching.labs.views import session_of
 from core.teaching.runs.submissions import Origin, create_submission, read_submission
 from tests.support.linux.programs.node.shell import on_workstation
 from tests.support.simulator.engine.credentials import opens, secret_token, world
+from tests.support.soak import in_soak
 from tests.support.world import World
 
 __all__ = ["world"]  # fixtures
@@ -90,7 +91,7 @@ def test_a_copy_gets_its_own_service_account_token(world, how):
 
 
 @pytest.mark.parametrize("how", COPIES)
-@pytest.mark.parametrize("is_instructor", [False, True])
+@pytest.mark.parametrize("is_instructor", [False, in_soak(True)])
 def test_a_copy_lacks_the_token_of_a_kubeconfig(world, how, is_instructor):
     token = issue_token(world.cluster, "ada", [], WallClock().wall(), is_instructor=is_instructor).encode()
     _, (new,) = through_encodings(world, token, how)

@@ -54,5 +54,6 @@ def test_the_same_seed_gives_the_same_history_and_journal():
     assert play("two", 11) == (history, journal)
 
 
+@pytest.mark.soak
 def test_another_seed_gives_another_history():
     assert play("one", 11)[0] != play("two", 12)[0]

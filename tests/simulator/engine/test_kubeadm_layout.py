@@ -24,6 +24,7 @@ from tests.support.analysis.incidents.predictions import last_estimate
 from tests.support.analysis.why.asked import asked
 from tests.support.builders import make_pod
 from tests.support.linux.programs.node.shell import on_node
+from tests.support.soak import in_soak
 from tests.support.web.dashboard.demo import moment_of
 from tests.support.world import World
 
@@ -169,7 +170,8 @@ def test_a_paused_machine_pauses_its_components(three: World) -> None:
 
 
 @pytest.mark.parametrize(
-    ("target", "name"), [("scheduler", "kube-scheduler"), ("apiserver", "kube-apiserver"), ("etcd-0", "etcd")]
+    ("target", "name"),
+    [("scheduler", "kube-scheduler"), in_soak("apiserver", "kube-apiserver"), in_soak("etcd-0", "etcd")],
 )
 def test_kill_moves_the_manifest_away_and_restart_moves_it_back(one: World, target: str, name: str) -> None:
     assert f"moved to /etc/kubernetes/{name}.yaml" in do(one, "kill", target)
@@ -221,7 +223,7 @@ def test_static_pods_survive_a_new_worker_process_and_a_cluster_file(three: Worl
     assert down(copy) == set()
 
 
-@pytest.mark.parametrize("has_checkpoint", [True, False])
+@pytest.mark.parametrize("has_checkpoint", [True, in_soak(False)])
 def test_a_rewind_keeps_a_killed_component_down(one: World, has_checkpoint: bool) -> None:
     if has_checkpoint:
         checkpoints.keep(one.cluster, checkpoints.Why.BEGUN, found=checkpoint.take(one.cluster, now=one.now))

@@ -15,6 +15,7 @@ from core.simulator.engine.loop.host import Host
 from core.simulator.faults import NothingToDo
 from core.simulator.faults.experiments.parsing import InvalidExperiment
 from tests.support.analysis.manual_roles import LAYOUTS, do, faults_of, roles_of, running_loops, view_of, web_world
+from tests.support.soak import sweep
 from tests.support.world import World
 
 pytestmark = pytest.mark.django_db
@@ -70,7 +71,7 @@ def assert_on(world):
     assert running_loops(world) >= LOOPS
 
 
-@pytest.mark.parametrize("layout", LAYOUTS)
+@pytest.mark.parametrize("layout", sweep(LAYOUTS, checked=["managed"]))
 @pytest.mark.parametrize("copy", [restarted, restored, forked, imported])
 def test_a_role_survives_and_can_be_handed_back(layout, copy):
     world = web_world(layout)
@@ -97,7 +98,7 @@ def test_reset_ends_the_roles(layout):
     assert_on(World.as_it_was(checkpoint.take(world.cluster, now=saved.time), "copy"))
 
 
-@pytest.mark.parametrize("layout", LAYOUTS)
+@pytest.mark.parametrize("layout", sweep(LAYOUTS, checked=["managed"]))
 @pytest.mark.parametrize("saved", ["never", "before", "during"])
 def test_a_rewind_has_the_roles_of_its_time(layout, saved):
     world, times = web_world(layout), {}
@@ -112,7 +113,7 @@ def test_a_rewind_has_the_roles_of_its_time(layout, saved):
     assert_on(World.as_it_was(rewound(world.cluster, times["after"]).checkpoint, "after"))
 
 
-@pytest.mark.parametrize("layout", LAYOUTS)
+@pytest.mark.parametrize("layout", sweep(LAYOUTS, checked=["managed"]))
 def test_an_experiment_enables_a_controller_after_its_duration(layout):
     world = web_world(layout)
     chaos.start(world.cluster, "title Off\nat 1s disable controller/nodelifecycle for 20s", now=world.clock.now)

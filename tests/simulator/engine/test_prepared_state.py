@@ -19,6 +19,7 @@ from core.simulator.engine.creation.beginning import Beginning
 from core.simulator.engine.lifecycle.checkpoint import take
 from core.teaching.scripts.virtual_cluster import VirtualCluster
 from core.web.dashboard import gallery
+from tests.support.soak import in_soak
 
 pytestmark = pytest.mark.django_db
 
@@ -65,10 +66,10 @@ def assert_same_rows(one, other):
     "shape",
     [
         {"members": 3, "workers": 1, "seed": 3},
-        {"members": 5, "workers": 3, "seed": 4, "profile": "realistic"},
-        {"members": 1, "workers": 2, "seed": 5, "profile": "instant"},
-        {"workers": 0},
-        {"workers": 1, "without": tuple(ADDONS)},
+        in_soak({"members": 5, "workers": 3, "seed": 4, "profile": "realistic"}),
+        in_soak({"members": 1, "workers": 2, "seed": 5, "profile": "instant"}),
+        in_soak({"workers": 0}),
+        in_soak({"workers": 1, "without": tuple(ADDONS)}),
     ],
 )
 def test_a_prepared_and_an_unprepared_start_agree(shape):
@@ -141,18 +142,19 @@ def test_a_failed_preparation_leaves_nothing_and_is_repeated(monkeypatch):
 
 
 @pytest.mark.django_db(transaction=True)
-def test_200_starts_in_parallel_threads_prepare_once(boots):
+@pytest.mark.parametrize("starts", [20, in_soak(200)])
+def test_starts_in_parallel_threads_prepare_once(boots, starts):
     threads = 20
     barrier = threading.Barrier(threads)
 
     def start(thread):
         barrier.wait()
         try:
-            for number in range(thread, 200, threads):
+            for number in range(thread, starts, threads):
                 create(f"student-{number}", workers=1, seed=number, has_kubeconfig=False)
         finally:
             connection.close()
 
     with ThreadPoolExecutor(threads) as pool:
         list(pool.map(start, range(threads)))
-    assert (len(boots), Cluster.objects.count()) == (1, 200)
+    assert (len(boots), Cluster.objects.count()) == (1, starts)

@@ -35,6 +35,7 @@ def test_events_die_after_an_hour():
     assert [item["metadata"]["name"] for item in world.all("events", "default")] == ["young"]
 
 
+@pytest.mark.soak
 def test_an_event_that_happens_again_lives_on():
     world = World(workers=0)
     world.create("events", event("often"))

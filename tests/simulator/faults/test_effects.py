@@ -17,6 +17,7 @@ from core.simulator.faults import act
 from core.simulator.faults.verbs import TABLE
 from core.teaching.attribution.teacher_faults import TeacherFaults
 from core.web.dashboard.feed.timeline import timeline
+from tests.support.soak import in_soak
 from tests.support.world import World, played_once
 
 pytestmark = pytest.mark.django_db
@@ -156,7 +157,7 @@ def test_effects(kind, verb):
     assert state(world) == before & after
 
 
-@pytest.mark.parametrize("target", ["node/control-plane-1", "etcd-0"])
+@pytest.mark.parametrize("target", ["node/control-plane-1", in_soak("etcd-0")])
 def test_static_pods_end_as_the_student_left_them(target):
     world = World(members=3, workers=1, layout="kubeadm")
     world.run(30)

@@ -18,6 +18,7 @@ from tests.support.analysis.manual_roles import (
     view_of,
     web_world,
 )
+from tests.support.soak import cases, in_soak, sweep
 from tests.support.web.dashboard.demo import moment_of
 
 pytestmark = pytest.mark.django_db
@@ -26,8 +27,10 @@ LOOPS = {role.value for role in ManualRole}
 ELECTED = ("scheduler", "controller-manager")
 
 
-@pytest.mark.parametrize(("layout", "members", "seconds"), [("managed", 1, 1), ("kubeadm", 1, 5), ("kubeadm", 3, 25)])
-@pytest.mark.parametrize("pause", [None, 0, 0.3, 2], ids=lambda pause: f"{pause} s apart")
+@pytest.mark.parametrize(
+    ("layout", "members", "seconds"), [("managed", 1, 1), ("kubeadm", 1, 5), in_soak("kubeadm", 3, 25)]
+)
+@pytest.mark.parametrize("pause", [None, in_soak(0), in_soak(0.3), in_soak(2)], ids=lambda pause: f"{pause} s apart")
 def test_several_roles_in_a_row_cost_one_wait(layout, members, seconds, pause):
     world = web_world(layout, members)
     everything = running_loops(world)
@@ -53,7 +56,7 @@ def test_the_status_and_the_past_have_the_roles():
     assert ClusterView.at(world.cluster, during).manual_roles == (ManualRole.REPLICA_SET, ManualRole.SCHEDULER)
 
 
-@pytest.mark.parametrize("layout", LAYOUTS)
+@pytest.mark.parametrize("layout", sweep(LAYOUTS, checked=["managed"]))
 @pytest.mark.parametrize("verb", ["kill", "pause"])
 @pytest.mark.parametrize(
     ("role", "process"), [(ManualRole.SCHEDULER, "scheduler"), (ManualRole.REPLICA_SET, "controller-manager")]
@@ -107,7 +110,7 @@ def test_no_other_verb_starts_the_real_loop(command, error):
     assert not {"scheduler", "node"} & running_loops(world)
 
 
-@pytest.mark.parametrize("members", [1, 3])
+@pytest.mark.parametrize("members", [1, in_soak(3)])
 @pytest.mark.parametrize(
     ("role", "command"),
     [
@@ -131,8 +134,8 @@ def test_restoring_the_manifest_by_hand_ends_the_role(members, role, command):
     assert all(part.runs and not part.disabled_loops[2:] for part in moment_of(world).parts.values())
 
 
-@pytest.mark.parametrize(("layout", "members"), [("managed", 1), ("kubeadm", 1), ("kubeadm", 3)])
-@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize(("layout", "members"), [("managed", 1), ("kubeadm", 1), in_soak("kubeadm", 3)])
+@pytest.mark.parametrize("seed", cases(1, 2))
 def test_a_role_and_its_real_loop_never_run_together(layout, members, seed):
     world, random, taken = web_world(layout, members), Random(seed), set()
     commands = [f"{verb} {role.target}" for verb in ("take-over", "hand-back") for role in ManualRole] * 2

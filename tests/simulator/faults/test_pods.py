@@ -12,6 +12,7 @@ from tests.support.linux.kernel.interruptions import exported, forked, killed
 from tests.support.linux.kernel.load.shop import failing, fault, shop, tasks_of, totals
 from tests.support.linux.network.connections import pod
 from tests.support.linux.network.pod_faults import OWNER, end, start
+from tests.support.soak import in_soak
 from tests.support.web.dashboard.demo import moment_of
 from tests.support.world import World, played_once
 
@@ -151,14 +152,14 @@ def test_the_settings_in_a_cluster_file_are_checked(world):
 @pytest.mark.parametrize(
     ("kind", "workload", "amount", "settings"),
     [
-        ("delay", "catalog", 2, {"direction": "egress", "jitter": 0.5}),
-        ("loss", "catalog", 0.5, {"direction": "egress"}),
+        in_soak("delay", "catalog", 2, {"direction": "egress", "jitter": 0.5}),
+        in_soak("loss", "catalog", 0.5, {"direction": "egress"}),
         ("isolation", "catalog", 0, {"direction": "ingress"}),
-        ("isolation", "storefront", 0, {"direction": "egress", "peers": ("catalog.default",)}),
-        ("dns-errors", "storefront", 1, {"patterns": ("catalog.*",)}),
-        ("dns-random", "storefront", 1, {"patterns": ("catalog.*",)}),
-        ("cpu-stress", "storefront", 4, {}),
-        ("pod-failure", "catalog", 0, {}),
+        in_soak("isolation", "storefront", 0, {"direction": "egress", "peers": ("catalog.default",)}),
+        in_soak("dns-errors", "storefront", 1, {"patterns": ("catalog.*",)}),
+        in_soak("dns-random", "storefront", 1, {"patterns": ("catalog.*",)}),
+        in_soak("cpu-stress", "storefront", 4, {}),
+        in_soak("pod-failure", "catalog", 0, {}),
     ],
 )
 def test_steady_load_fails_and_the_incident_names_the_fault(kind, workload, amount, settings):
@@ -188,7 +189,7 @@ def test_memory_stress_without_a_limit_exhausts_the_node(world):
     assert statuses(world, "lastState")[1]["terminated"]["reason"] == "OOMKilled"
 
 
-@pytest.mark.parametrize(("kind", "amount"), [("dns-random", 1), ("isolation", 0)])
+@pytest.mark.parametrize(("kind", "amount"), [in_soak("dns-random", 1), ("isolation", 0)])
 def test_a_loop_in_a_container_loses_its_server_and_finds_it_again(world, kind, amount):
     def answered():
         world.run(20)

@@ -66,6 +66,7 @@ def test_three_cause_tests_at_once():
     assert together([partial(try_cause, without_scheduler(name)) for name in ("a", "b", "c")]) == [200] * 3
 
 
+@pytest.mark.soak
 def test_twenty_jobs_of_mixed_kinds_all_finish():
     cluster, drill = without_scheduler("demo"), DrillLab(lab_named("service-unreachable", 1))
     broken = jobs.set_up(drill).state
@@ -86,6 +87,7 @@ def test_twenty_jobs_of_mixed_kinds_all_finish():
     assert together(calls) == [True] * 20
 
 
+@pytest.mark.soak
 def test_if_a_trial_fork_dies_new_processes_give_the_same_report(monkeypatch, tmp_path):
     run_report = partial(report, "drain", "rollout", "bad-release", workers=2)
     assert jobs.call(functions.main_module) == server.__name__

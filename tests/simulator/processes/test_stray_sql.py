@@ -16,6 +16,7 @@ from core.models import Cluster, Failure, unit_of_work
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.lifecycle.servers import server_of
 from core.simulator.engine.loop.host import Host
+from tests.support.soak import sweep
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -75,7 +76,7 @@ def stray_statements(caplog, layout):
     return [record.args[0] for record in caplog.records if record.name == unit_of_work.logger.name]
 
 
-@pytest.mark.parametrize("layout", Cluster.Layout.values)
+@pytest.mark.parametrize("layout", sweep(Cluster.Layout.values, checked=["managed"]))
 def test_an_application_runs_without_stray_sql(caplog, layout):
     assert stray_statements(caplog, layout) == []
 

@@ -12,6 +12,7 @@ from core.lib.kube.objects import controller_of, is_true
 from tests.support.analysis.incidents import fix_cases as cases
 from tests.support.analysis.incidents.fix_cases import base, play
 from tests.support.analysis.incidents.manifests import manifest
+from tests.support.soak import in_soak
 from tests.support.terminal.kubectl.virtual import client_of
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
@@ -34,8 +35,8 @@ def fix_in(world: World) -> Fix:
     "steps",
     [
         [CRONJOB.format("busybx"), FORBID],
-        [CRONJOB.format("busybx")],
-        [CRONJOB.format("busybox"), 90, "set image cronjob/a a=busybx"],
+        in_soak([CRONJOB.format("busybx")]),
+        in_soak([CRONJOB.format("busybox"), 90, "set image cronjob/a a=busybx"]),
     ],
     ids=["one-job", "several-jobs", "worked-before"],
 )
@@ -47,6 +48,7 @@ def test_the_stuck_jobs_of_a_cronjob_are_recreated_from_its_corrected_template(s
     assert not incidents(view_of(play(world, 120)))
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "limits", ["default: {cpu: '64'}", "default: {memory: 1Mi}", "maxLimitRequestRatio: {cpu: '2'}"]
 )
@@ -62,8 +64,8 @@ def test_a_limitrange_is_deleted_with_the_pods_that_have_its_defaults(limits):
 @pytest.mark.parametrize(
     "steps",
     [
-        [CRONJOB.format("busybx"), FORBID, 60],
-        [cases.client(f"a {ON_WORKER}", "-T 2 http://wbe/")],
+        in_soak([CRONJOB.format("busybx"), FORBID, 60]),
+        in_soak([cases.client(f"a {ON_WORKER}", "-T 2 http://wbe/")]),
         cases.CASES["new-claim"][0],
     ],
     ids=["owner", "node", "claim"],
@@ -89,7 +91,7 @@ def test_a_rejected_recreation_restores_the_old_object(steps):
 
 @pytest.mark.parametrize(
     "obstacle",
-    ["label namespace default pod-security.kubernetes.io/enforce=restricted", "create quota q --hard=pods=1"],
+    [in_soak("label namespace default pod-security.kubernetes.io/enforce=restricted"), "create quota q --hard=pods=1"],
 )
 def test_an_object_that_cannot_be_created_again_is_not_deleted(obstacle):
     world = play(base(), *cases.CASES["new-pod"][0], 60)

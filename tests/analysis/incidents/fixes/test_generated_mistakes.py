@@ -17,6 +17,7 @@ pytestmark = pytest.mark.django_db(transaction=True)
 MISTAKES = 12
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("seed", range(3))
 def test_a_proposal_is_the_correction_and_edits_the_faulty_object(seed: int) -> None:
     world, random, descriptions = World(members=1, workers=4), Random(seed), {}

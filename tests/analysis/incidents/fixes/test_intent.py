@@ -8,6 +8,7 @@ from tests.support.analysis.incidents.fix_cases import play
 from tests.support.analysis.incidents.manifests import claim, client, service, workload
 from tests.support.linux.kernel.load.shop import fault
 from tests.support.machine import ROOT
+from tests.support.soak import sweep
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World, played_once
 
@@ -112,7 +113,7 @@ def new_values(fix):
     return {path.rpartition("[main].")[2]: new for each in fix.diff for path, _, new in each.rows}
 
 
-@pytest.mark.parametrize("name", CORRECTIONS | ROLLBACKS)
+@pytest.mark.parametrize("name", sweep(CORRECTIONS | ROLLBACKS, checked=["unit", "exclusive-volume", "secret"]))
 def test_only_the_needed_fields_change(name):
     steps, expected = (CORRECTIONS | ROLLBACKS)[name]
     fix = fix_in(play(running(), *steps, 70))
@@ -137,6 +138,7 @@ def test_the_command_fails_if_it_would_erase_a_later_item_of_a_list():
         play(world, command.removeprefix("kubectl "))
 
 
+@pytest.mark.soak
 def test_a_server_among_busy_neighbors_requests_cpu_and_keeps_its_users():
     world = play(
         World("demo", members=1, workers=1), workload(container="image: registry.k8s.io/hpa-example"), service()
@@ -146,6 +148,7 @@ def test_a_server_among_busy_neighbors_requests_cpu_and_keeps_its_users():
     assert new_values(fix_in(play(world, 180, *jobs, 60))) == {"resources.requests.cpu": "1"}
 
 
+@pytest.mark.soak
 def test_more_replicas_come_before_removing_the_load():
     world = play(running(), workload(container="image: registry.k8s.io/hpa-example, resources: {limits: {cpu: 500m}}"))
     fault(play(world, 120), "load", "service/default/web", "7")
@@ -154,6 +157,7 @@ def test_more_replicas_come_before_removing_the_load():
     assert "keep no data" in fix.result
 
 
+@pytest.mark.soak
 def test_an_ingress_without_a_class_gets_the_only_one():
     world = World("demo", members=1, workers=1, without=("ingress",))
     world.apply(ROOT / "tests/linux/programs/addons/ingress.yaml")

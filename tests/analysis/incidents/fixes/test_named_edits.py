@@ -10,6 +10,7 @@ from tests.support.analysis.incidents.fix_cases import play
 from tests.support.analysis.incidents.manifests import claim, client, manifest, service, workload
 from tests.support.analysis.incidents.readers import why
 from tests.support.analysis.why.typed_calls import typed
+from tests.support.soak import sweep
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World, played_once
 
@@ -104,7 +105,7 @@ def search(world):
     return find_fix_inline(view, incidents(view)[0])
 
 
-@pytest.mark.parametrize("name", CASES)
+@pytest.mark.parametrize("name", sweep(CASES, checked=["claim-template", "pull-secret"]))
 def test_the_named_edit_is_the_fix(name):
     steps, expected = CASES[name]
     result = search(play(empty(), *steps, 70))
@@ -145,7 +146,7 @@ TYPED = {
 }
 
 
-@pytest.mark.parametrize("name", TYPED)
+@pytest.mark.parametrize("name", sweep(TYPED, checked=["service-port"]))
 def test_the_edit_for_a_typed_call(name):
     steps, line, expected = TYPED[name]
     world = typed(play(empty(), "run client --image=busybox -- sleep 1d", *steps, 30), line)

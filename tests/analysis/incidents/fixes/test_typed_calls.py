@@ -17,6 +17,7 @@ from core.lib.kube.objects import clone
 from core.simulator.faults import NothingToDo
 from tests.support.analysis.incidents.fix_cases import manifest, play, policy, workload
 from tests.support.linux.programs.node.shell import on_workstation
+from tests.support.soak import in_soak
 from tests.support.terminal.kubectl.virtual import client_of
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World, played_once
@@ -93,11 +94,11 @@ def test_the_fix_of_a_single_call_makes_the_same_command_succeed():
 @pytest.mark.parametrize(
     "line",
     [
-        f"{EXEC} curl web",
+        in_soak(f"{EXEC} curl web"),
         f"{REMOVED} --image=busybox -- wget -O- web",
-        "kubectl port-forward svc/web 8080:80 & sleep 2; curl localhost:8080",
-        "curl worker-1:$(kubectl get svc web -o jsonpath='{.spec.ports[0].nodePort}')",
-        "ssh worker-1 curl $(kubectl get svc web -o jsonpath='{.spec.clusterIP}')",
+        in_soak("kubectl port-forward svc/web 8080:80 & sleep 2; curl localhost:8080"),
+        in_soak("curl worker-1:$(kubectl get svc web -o jsonpath='{.spec.ports[0].nodePort}')"),
+        in_soak("ssh worker-1 curl $(kubectl get svc web -o jsonpath='{.spec.clusterIP}')"),
     ],
     ids=["exec", "removed Pod", "port-forward", "workstation", "node"],
 )
@@ -113,7 +114,7 @@ def test_the_labels_of_a_removed_pod_count():
     assert for_call(world).fix.diff[0].rows[0][1:] == ("clinet", "client")
 
 
-@pytest.mark.parametrize("line", [f"{EXEC} curl -m 2 web", f"{REMOVED} --image=busybox -- wget -T 2 -O- web"])
+@pytest.mark.parametrize("line", [f"{EXEC} curl -m 2 web", in_soak(f"{REMOVED} --image=busybox -- wget -T 2 -O- web")])
 def test_a_call_that_tests_a_policy_gets_no_fix(line):
     """No Pod has the admitted label yet."""
     world = after(line, admitting("frontend"))
@@ -121,6 +122,7 @@ def test_a_call_that_tests_a_policy_gets_no_fix(line):
     assert for_call(world).fix is None
 
 
+@pytest.mark.soak
 def test_a_call_follows_its_ends_to_their_new_pods(monkeypatch):
     """Both Pods belong to the Deployment that the fix changes."""
     line = "kubectl exec deploy/web -- curl -m 2 $(kubectl get pods -l app=web -o jsonpath='{.items[*].status.podIP}')"
@@ -138,8 +140,8 @@ def labels_in(deployment):
     ("options", "sentence"),
     [
         ("-k https://shop.example.org/", SUCCEEDED),
-        ("https://shop.example.org/", STILL_FAILED),
-        ("http://shop.example.org/missing", STILL_FAILED),
+        in_soak("https://shop.example.org/", STILL_FAILED),
+        in_soak("http://shop.example.org/missing", STILL_FAILED),
     ],
     ids=["any certificate", "verified", "path"],
 )
@@ -169,7 +171,7 @@ def test_a_client_trusts_the_same_certificates():
     ("line", "sentence"),
     [
         (f"{EXEC} nslookup web.default.svc.cluster.local", "Your DNS lookup succeeded on the copy."),
-        (f"{EXEC} nc -z -w 2 web 80", "Your connection succeeded on the copy."),
+        in_soak(f"{EXEC} nc -z -w 2 web 80", "Your connection succeeded on the copy."),
     ],
     ids=["lookup", "connection"],
 )
@@ -181,6 +183,7 @@ def test_the_result_says_what_was_repeated(line, sentence, monkeypatch):
     assert sentence in for_call(world).fix.result
 
 
+@pytest.mark.soak
 def test_an_edit_that_repairs_only_the_lookup_is_no_fix(monkeypatch):
     world, dns = after(f"{EXEC} curl -m 12 web", policy("Egress")), [{"ports": [{"port": 53, "protocol": "UDP"}]}]
     propose(monkeypatch, world, "networkpolicies.networking.k8s.io", "deny", lambda obj: obj["spec"].update(egress=dns))
@@ -206,7 +209,7 @@ def test_a_login_is_repeated_without_recording_its_password(password, sentence):
     "line",
     [
         "kubectl delete pod shell --as system:serviceaccount:default:robot",
-        f"{REMOVED} --image=bitnami/kubectl {AS_ROBOT} -- delete pod shell",
+        in_soak(f"{REMOVED} --image=bitnami/kubectl {AS_ROBOT} -- delete pod shell"),
     ],
     ids=["--as", "removed Pod"],
 )
@@ -231,6 +234,7 @@ def test_a_request_has_the_token_of_its_pod(monkeypatch):
     assert SUCCEEDED in for_call(world).fix.result
 
 
+@pytest.mark.soak
 def test_the_search_goes_on_with_the_second_reason():
     """The policy stops the call, and the wrong port is the incident."""
     result = for_incident(after(f"{EXEC} curl -m 2 web", admitting("shel"), *WRONG_TARGET))
@@ -238,7 +242,7 @@ def test_the_search_goes_on_with_the_second_reason():
     assert SUCCEEDED in result.fix.result
 
 
-@pytest.mark.parametrize("url", ["wbe", "web:8080", "web/missing"])
+@pytest.mark.parametrize("url", ["wbe", in_soak("web:8080"), in_soak("web/missing")])
 def test_a_mistyped_call_does_not_block_the_fix_of_an_incident(url):
     world = after(f"{EXEC} curl -m 2 {url}", *WRONG_TARGET)
     result = for_incident(world)
@@ -326,11 +330,11 @@ def wordpress_without_user():
 @pytest.mark.parametrize(
     ("line", "steps", "title"),
     [
-        (f"{EXEC} curl -f -m 2 front:8080", service_port_policy(), POLICY),
-        (f"{EXEC} curl -fL blog", wordpress_without_user(), "Change Deployment default/blog"),
+        in_soak(f"{EXEC} curl -f -m 2 front:8080", service_port_policy(), POLICY),
+        in_soak(f"{EXEC} curl -fL blog", wordpress_without_user(), "Change Deployment default/blog"),
         ("curl -f localhost/shop", ["create ingress site --rule /shop=web:80", 20], "Change Ingress default/site"),
-        ("curl -f -H 'Host: a.example.org' localhost", [stray_dash(80), 20], "Change Ingress default/site"),
-        ("curl -f -H 'Host: a.example.org' localhost", [stray_dash(81), 70], "Change Ingress default/site"),
+        in_soak("curl -f -H 'Host: a.example.org' localhost", [stray_dash(80), 20], "Change Ingress default/site"),
+        in_soak("curl -f -H 'Host: a.example.org' localhost", [stray_dash(81), 70], "Change Ingress default/site"),
     ],
     ids=[
         "policy with the Service's port",

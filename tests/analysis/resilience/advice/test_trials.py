@@ -90,6 +90,7 @@ def test_a_live_cluster_with_a_blocked_drain_gets_a_command_that_loosens_its_bud
     assert advice.diff == "kubectl patch poddisruptionbudget web -n default -p '\nspec:\n  minAvailable: 2'\n"
 
 
+@pytest.mark.soak
 @pytest.mark.django_db(transaction=True)
 def test_a_row_has_the_advice_of_its_finding():
     *_, report = analyze(manifests_of(web()), Options(faults=("drain",)), workers=1)

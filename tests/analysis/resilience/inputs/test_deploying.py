@@ -100,6 +100,7 @@ def test_the_output_of_helm_is_installed_as_helm_would():
         assert lines_with(baseline.assumptions, words), words
 
 
+@pytest.mark.soak
 def test_the_output_of_kubectl_get_gives_the_same_application():
     first = deployed(web(MOUNT, CLAIM % "data") + claim("data"))
     runner = Runner.restore(first.checkpoint)
@@ -127,6 +128,7 @@ def test_the_cluster_is_large_enough():
     assert (baseline.start_incident, baseline.nodes, baseline.zones) == (None, 5, 3)
 
 
+@pytest.mark.soak
 def test_an_autoscaler_adds_no_replicas_for_invented_usage():
     target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}
     spec = {"scaleTargetRef": target, "maxReplicas": 9, "targetCPUUtilizationPercentage": 1}
@@ -152,6 +154,7 @@ def test_users_go_to_the_services_that_no_server_calls():
         deployed(web(), services=("shop",))
 
 
+@pytest.mark.soak
 def test_a_rate_that_overloads_the_application_is_lowered_and_listed():
     files = {"web.yaml": web("resources: {limits: {cpu: 1}}"), "image.web.toml": 'responses = [{cpu = "30ms"}]'}
     assert lines_with(deployed(files).assumptions, "cannot serve 50 requests per second. It gets 12.") == [18]

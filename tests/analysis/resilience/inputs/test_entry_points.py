@@ -5,6 +5,7 @@ import pytest
 from core.analysis.resilience.baseline.deployment import plan_for
 from core.analysis.resilience.results import Options
 from tests.support.analysis.resilience.inputs.samples import PASSWORD, deployed, lines_with, manifest, read, web
+from tests.support.soak import sweep
 
 pytestmark = pytest.mark.django_db
 
@@ -68,7 +69,7 @@ ENTRIES = {
 }
 
 
-@pytest.mark.parametrize("case", ENTRIES)
+@pytest.mark.parametrize("case", sweep(ENTRIES, checked=["route", "cycle"]))
 def test_entry_points(case):
     text, names = ENTRIES[case]
     baseline = deployed(text)

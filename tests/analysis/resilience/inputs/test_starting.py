@@ -5,6 +5,7 @@ import pytest
 from core.analysis.resilience.analysis import analyze
 from core.analysis.resilience.results import Options
 from tests.support.analysis.resilience.inputs.samples import PASSWORD, deployed, lines_with, manifest, read, web
+from tests.support.soak import in_soak, sweep
 
 pytestmark = pytest.mark.django_db
 
@@ -48,17 +49,19 @@ def test_each_gap_gets_an_assumption_in_its_file():
     assert {note.file for note in baseline.assumptions} >= set(files)
 
 
-@pytest.mark.parametrize("case", ERRORS)
+@pytest.mark.parametrize("case", sweep(ERRORS, checked=["a misspelled image", "a wrong target port"]))
 def test_an_error_gets_an_incident(case):
     baseline = deployed(ERRORS[case])
     assert "web" in baseline.start_incident.title
     assert baseline.untested[0].file == "app.yaml"
 
 
+@pytest.mark.soak
 def test_mongod_starts_under_numactl():
     assert deployed(web("command: [numactl, --interleave=all, mongod]", image="mongo:7")).start_incident is None
 
 
+@pytest.mark.soak
 def test_a_script_that_waits_for_a_slow_server_is_kept():
     client = web(pod=INIT % ("busybox", "until nc -z db 80; do sleep 5; done"))
     server = web("readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 90}", name="db")
@@ -80,7 +83,7 @@ def test_an_incident_hides_a_secret_that_the_container_prints(value):
     ("case", "line", "change"),
     [
         ("a wrong selector", 22, "spec.selector.app to “web”"),
-        ("a wrong probe beside a placeholder", 15, "port to “80”"),
+        in_soak("a wrong probe beside a placeholder", 15, "port to “80”"),
     ],
 )
 def test_an_incident_has_its_line_and_a_tried_fix(case, line, change):
