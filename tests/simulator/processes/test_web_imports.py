@@ -1,5 +1,6 @@
-"""The web process starts without the modules that it rarely or never needs."""
+"""The web process starts with the modules that only a setting names, and without those that it rarely needs."""
 
+import os
 import subprocess
 import sys
 
@@ -8,16 +9,21 @@ from tests.support.machine import ROOT
 SCRIPT = """
 import sys, django
 django.setup()
+from core.simulator.processes.prefork import import_for_web, settings
+import_for_web()
+paths = [settings.CLUSTER_AUTHORITY, settings.WAKEUPS["state"]]
+print(*{settings.KEYS, *(path.rpartition(".")[0] for path in paths)} - sys.modules.keys())
 import core.management.commands.up
-from core.simulator.processes import prefork
-prefork.import_for_web()
 print(*sys.modules)
 """
 
 
-def test_web_process_imports_neither_tasks_nor_panels_nor_terminals():
-    done = subprocess.run([sys.executable, "-c", SCRIPT], cwd=ROOT, capture_output=True, text=True, check=True)
-    modules = set(done.stdout.split())
+def test_web_process_imports_the_modules_of_settings_but_no_tasks_panels_or_terminals(tmp_path):
+    environment = os.environ | {"CLUSTER_VIZ_DATA": str(tmp_path), "DJANGO_SETTINGS_MODULE": "cluster_viz.settings"}
+    output = subprocess.check_output([sys.executable, "-c", SCRIPT], cwd=ROOT, env=environment, text=True)
+    missing, imported = output.splitlines()
+    assert missing == ""
+    modules = set(imported.split())
     assert "core.web.dashboard.inspect.registry" in modules
     assert not modules & {
         "core.simulator.processes.tasks",
