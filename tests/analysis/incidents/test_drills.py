@@ -27,7 +27,7 @@ pytestmark = pytest.mark.django_db(transaction=True)
             "lookups-fail-at-peak-load",
             "every-command-is-slow",
         ],
-        checked=["exit-code-137"],
+        checked=["every-command-is-slow"],
     ),
 )
 def test_all_readers_agree(name: str) -> None:

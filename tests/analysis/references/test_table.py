@@ -22,13 +22,14 @@ from tests.support.builders import make_node, make_pod, make_service
 from tests.support.hostile.generators import stored_objects
 from tests.support.hostile.lives import batches, create_all, delete_all, start
 from tests.support.hostile.samples import STORED
-from tests.support.soak import cases, in_soak
+from tests.support.soak import cases, in_soak, sweep
 from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.web.dashboard.scene import scene
 from tests.support.world import World
 
 pytestmark = pytest.mark.django_db
 NEVER_BROKEN = {Kind.WORKLOAD_SELECTOR, Kind.CLAIM_REF, Kind.OWNER, Kind.DEFINITION, Kind.HOST}
+FIRST_OF_EACH_KIND = {mark["kind"]: name for name, mark in reversed(MISTAKES.items())}
 
 
 def values(view):
@@ -43,7 +44,7 @@ def test_the_generator_covers_every_kind():
     assert {mark["kind"] for mark in MISTAKES.values()} == TABLE.keys() - NEVER_BROKEN
 
 
-@pytest.mark.parametrize("mistake", MISTAKES)
+@pytest.mark.parametrize("mistake", sweep(MISTAKES, checked=FIRST_OF_EACH_KIND.values()))
 def test_a_mistake_breaks_its_kind_and_shows_both_ends(mistake):
     kind, wrong = mistake.split()
     broken = [each for each in references(application(mistake)) if each.state == State.BROKEN]

@@ -155,6 +155,7 @@ def test_an_independent_service_does_not_dilute_the_share():
     assert row.figures.outage_share > 0.95
 
 
+@pytest.mark.soak
 def test_an_unknown_hook_is_not_judged():
     container = PROBE | {"lifecycle": {"preStop": {"exec": {"command": ["/app/drain.sh"]}}}}
     row, (measured,) = run([workload("web", container=container, replicas=3), service("web")], "rollout")

@@ -39,6 +39,7 @@ def test_a_default_priority_class_is_named_for_the_preemptions_that_it_causes():
     assert "changed Deployment big" in why(world)
 
 
+@pytest.mark.soak
 def test_an_autoscaler_names_the_write_that_overrode_it():
     kubectl(world := web_cluster(), "set resources deployment web --requests=cpu=100m")
     kubectl(world, "autoscale deployment web --min=5 --max=8")
@@ -124,6 +125,7 @@ def test_a_pause_does_not_hide_why_pods_fail():
     assert re.search("paused.*pull", why(world), re.DOTALL)
 
 
+@pytest.mark.soak
 def test_a_pause_that_leaves_no_pods_is_the_cause():
     (world := web_cluster()).run(10)
     world.patch(DEPLOYMENTS, "default", "web", {"spec": {"paused": True}})

@@ -201,7 +201,7 @@ TYPED = {
     "name",
     sweep(
         TYPED,
-        checked=["port", "node port", "forward", "404", "503", "route backend", "one rule", "bad token", "search"],
+        checked=["other rule", "upstream", "plain HTTP", "unused policy", "UDP policy", "dig", "serviceName"],
     ),
 )
 def test_one_call_is_explained(name):

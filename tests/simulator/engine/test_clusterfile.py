@@ -333,6 +333,7 @@ VALUES = st.one_of(
 )
 
 
+@pytest.mark.soak
 @settings(max_examples=60, deadline=None, suppress_health_check=list(HealthCheck))
 @given(data=st.data())
 def test_no_damage_makes_a_half_cluster_or_one_that_cannot_be_looked_at(lines, data):

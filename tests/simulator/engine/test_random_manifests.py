@@ -304,6 +304,7 @@ def contents(world):
     return sorted(rows.values_list("resource", "name"))
 
 
+@pytest.mark.soak
 @settings(
     max_examples=6,
     deadline=None,

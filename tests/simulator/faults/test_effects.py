@@ -93,7 +93,17 @@ def cluster_for(kind):
     return world
 
 
-@pytest.mark.parametrize(("kind", "verb"), [(kind, verb) for kind, verbs in TABLE.items() for verb in verbs])
+def kinds_and_verbs():
+    """`make check` runs each verb on the first kind of target that has it, and the first verb of each kind."""
+    seen = set()
+    for kind, verbs in TABLE.items():
+        for index, verb in enumerate(verbs):
+            is_checked = index == 0 or verb not in seen
+            yield (kind, verb) if is_checked else in_soak(kind, verb)
+            seen.add(verb)
+
+
+@pytest.mark.parametrize(("kind", "verb"), list(kinds_and_verbs()))
 def test_effects(kind, verb):
     world = cluster_for(kind)
     leader = cluster_status(world.cluster)["etcd"]["leader"]

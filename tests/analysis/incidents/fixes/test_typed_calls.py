@@ -108,6 +108,7 @@ def test_a_call_is_repeated_from_the_same_kind_of_origin(line):
     assert SUCCEEDED in result.fix.result
 
 
+@pytest.mark.soak
 def test_the_labels_of_a_removed_pod_count():
     world = after(f"{REMOVED} --image=busybox -l run=client -- wget -T 2 -O- web", admitting("clinet"))
     assert can_have_fix(view_of(world), CALL)
@@ -224,6 +225,7 @@ def test_an_api_request_is_only_authorized_on_the_copy(line, monkeypatch):
     assert "On the copy, the API server allowed your request." in for_call(world).fix.result
 
 
+@pytest.mark.soak
 def test_a_request_has_the_token_of_its_pod(monkeypatch):
     curl = 'curl -k -m 12 -H "Authorization: Bearer $(cat /var/run/secrets/kubernetes.io/serviceaccount/token)"'
     line = f"{EXEC} sh -c '{curl} https://kubernetes/api/v1/namespaces/default/pods'"
@@ -251,6 +253,7 @@ def test_a_mistyped_call_does_not_block_the_fix_of_an_incident(url):
     assert for_call(world).fix is None
 
 
+@pytest.mark.soak
 def test_an_unrelated_call_is_not_mentioned():
     result = for_incident(after(f"{EXEC} curl localhost:9", *WRONG_TARGET))
     assert result.fix.result.endswith("and nothing else began to fail.")

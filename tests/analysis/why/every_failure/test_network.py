@@ -30,6 +30,7 @@ from tests.support.analysis.why.quotations import is_quoted
 from tests.support.linux.programs.node.shell import on_workstation
 from tests.support.machine import ROOT
 from tests.support.simulator.engine.faults import fault
+from tests.support.soak import sweep
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World, played_once
 
@@ -602,7 +603,10 @@ def explanation(world: World) -> str:
     return " ".join([*(each.text for each in chain.clauses), chain.advice])
 
 
-@pytest.mark.parametrize("name", CASES)
+FIRST_OF_EACH_STOP = {case.stop: name for name, case in reversed(CASES.items())}
+
+
+@pytest.mark.parametrize("name", sweep(CASES, checked=FIRST_OF_EACH_STOP.values()))
 def test_a_typed_call_is_explained_by_what_stopped_it(name, monkeypatch):
     case, world = CASES[name], cluster()
     run(world, f"{CURL} web/earlier")

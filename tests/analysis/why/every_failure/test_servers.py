@@ -37,6 +37,7 @@ from tests.support.analysis.why.servers import (
     typed_failure,
     wordpress,
 )
+from tests.support.soak import sweep
 from tests.support.traffic.clusters import view_of
 
 
@@ -577,8 +578,11 @@ def test_an_error_that_a_script_writes_names_that_script():
     assert "Container web runs “sh -c 'while true; do printf" in text
 
 
+FIRST_OF_EACH_KIND = {case.kind: name for name, case in reversed(CASES.items())}
+
+
 @pytest.mark.django_db
-@pytest.mark.parametrize("name", CASES)
+@pytest.mark.parametrize("name", sweep(CASES, checked=FIRST_OF_EACH_KIND.values()))
 def test_a_failure_is_explained_by_its_reason(name):
     case = CASES[name]
     seconds = 40 if "mysql" in str(case.objects) else 15

@@ -9,6 +9,7 @@ from core.models.fields import dump_json
 from core.simulator.engine.nodes import disks
 from tests.support.simulator.engine.streams.inline import pod
 from tests.support.simulator.engine.streams.requests import forward, say, sh
+from tests.support.soak import sweep
 from tests.support.world import World, played_once
 
 SMALL, LARGE = 1_000_000, 4_000_000
@@ -99,7 +100,11 @@ def copy(world, size):
 
 
 @pytest.mark.parametrize(
-    "play", [upload, upload_through_a_proxy, upload_in_chunks, download, download_in_a_pod, store_in_redis, pipe, copy]
+    "play",
+    sweep(
+        [upload, upload_through_a_proxy, upload_in_chunks, download, download_in_a_pod, store_in_redis, pipe, copy],
+        checked=[upload_in_chunks, download, pipe],
+    ),
 )
 def test_four_times_the_data_is_not_sixteen_times_the_work(db, monkeypatch, play):
     world, saved = with_servers(), []
