@@ -14,6 +14,7 @@ from core.linux.network.possible_peers import address_ranges
 from core.terminal.workstation.virtual_shell import VirtualShell
 from tests.support.analysis.incidents.readers import causes, why
 from tests.support.analysis.why.outlook import inject
+from tests.support.soak import in_soak
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
 
@@ -39,7 +40,7 @@ def with_web(workers: int, layout: str = "managed") -> World:
     return world
 
 
-@pytest.mark.parametrize(("layout", "workers"), [("managed", 2), ("kubeadm", 1)])
+@pytest.mark.parametrize(("layout", "workers"), [("managed", 2), in_soak("kubeadm", 1)])
 def test_nodes_pods_and_rules_use_the_range(layout: str, workers: int) -> None:
     world = with_web(workers, layout)
     assert {node["spec"]["podCIDR"] for node in world.all("nodes")} == {"10.8.0.0/29", "10.8.0.8/29"}

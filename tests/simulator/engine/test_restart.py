@@ -13,6 +13,7 @@ from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
 from core.simulator.faults import act
 from tests.support.kinds import STORED, examples, row_of
+from tests.support.soak import in_soak
 from tests.support.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -59,7 +60,7 @@ def ready_pods(world, app):
     return [pod for pod in world.all("pods") if labels_of(pod).get("app") == app and is_true(pod, "Ready")]
 
 
-@pytest.mark.parametrize("restart", [take_over, restart_each])
+@pytest.mark.parametrize("restart", [take_over, in_soak(restart_each)])
 def test_the_whole_cluster_starts_over_and_converges(world, restart):
     before = {row.name: len(world.all(row.name)) for row in STORED.values() if row.name not in COME_AND_GO}
     restart(world)

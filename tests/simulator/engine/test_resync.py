@@ -28,7 +28,7 @@ def force_resync(world: World) -> list[str]:
     return list(map(str, take_missing_wake_ups()))
 
 
-@pytest.mark.parametrize("seed", cases(4, 200))
+@pytest.mark.parametrize("seed", cases(2, 200))
 def test_no_change_waits_for_a_resync(seed: int) -> None:
     draw = Random(seed)
     world = World(workers=2, profile=draw.choice(("instant", "classroom")))

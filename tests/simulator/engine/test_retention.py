@@ -47,6 +47,7 @@ def test_an_event_that_happens_again_lives_on():
     assert not world.all("events", "default")
 
 
+@pytest.mark.soak
 def test_an_event_that_a_client_dates_by_its_own_clock_dies_as_others_do():
     world = World(workers=0)
     world.create("events", event("ahead") | {"lastTimestamp": "2026-01-31T00:00:00Z"})

@@ -18,6 +18,7 @@ from tests.support.analysis.manual_roles import (
     view_of,
     web_world,
 )
+from tests.support.soak import in_soak
 
 pytestmark = pytest.mark.django_db
 
@@ -50,7 +51,7 @@ def test_a_refusal_says_what_to_do(command, error):
         do(web_world(), command)
 
 
-@pytest.mark.parametrize(("layout", "members"), [("managed", 1), ("kubeadm", 1), ("kubeadm", 3)])
+@pytest.mark.parametrize(("layout", "members"), [("managed", 1), ("kubeadm", 1), in_soak("kubeadm", 3)])
 def test_only_that_controller_stops_and_it_catches_up(layout, members):
     world = web_world(layout, members)
     everything = running_loops(world)
@@ -76,7 +77,7 @@ def test_the_message_names_the_flag_and_what_the_restart_costs():
     )
 
 
-@pytest.mark.parametrize("order", [1, -1], ids=["standby first", "standby later"])
+@pytest.mark.parametrize("order", [1, in_soak(-1)], ids=["standby first", "standby later"])
 def test_a_standby_has_the_flag_too(order):
     world = web_world()
     for command in ["replicate controller-manager", "disable controller/job"][::order]:
