@@ -24,6 +24,7 @@ from core.teaching.upgrade.conversion import convert_exercise
 from core.teaching.upgrade.steps import run_pending_steps
 from core.teaching.upgrade.stored_uploads import ORIGINAL, convert_uploads
 from tests.support.teaching.classroom.assignments import GOAL, QUESTION, Assigned
+from tests.support.teaching.classroom.shared_results import use_data_folder
 from tests.support.teaching.labs.custom_lab import CARD, home, write_lab
 from tests.support.upgrade.clusters import FIXTURES
 from tests.support.upgrade.stored_exercises import OLD_NAME, rename_edition, request_steps, upgrade, write_upload
@@ -42,7 +43,7 @@ class Killed(BaseException):
 
 @pytest.fixture
 def data(settings, tmp_path_factory):
-    settings.DATA_DIR = tmp_path_factory.mktemp("data")
+    use_data_folder(settings, tmp_path_factory.mktemp("data"))
 
 
 def earlier_copy():

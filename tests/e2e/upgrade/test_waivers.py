@@ -30,6 +30,7 @@ from core.teaching.runs.grading import grade
 from core.teaching.scripts import checks
 from core.terminal.kits.storage import store
 from tests.support.teaching.classroom.assignments import GOAL, QUESTION, Assigned
+from tests.support.teaching.classroom.shared_results import use_data_folder
 from tests.support.teaching.labs.custom_lab import CARD
 from tests.support.terminal.kits.course import COURSE, kit_of
 from tests.support.upgrade.clusters import FIXTURES
@@ -57,7 +58,7 @@ spec:
 
 @pytest.fixture(autouse=True)
 def data(settings, tmp_path):
-    settings.DATA_DIR = tmp_path
+    use_data_folder(settings, tmp_path)
 
 
 def upload_lab(lesson=LESSON, solution=SOLUTION, card=CARD):

@@ -4,8 +4,9 @@ import pytest
 
 from core.teaching.classes.console import cluster_health
 from tests.support.teaching.classroom.rate_limits import nobody_was_here
+from tests.support.teaching.classroom.shared_results import cached_catalog, cached_set_ups, repeated_draws
 
-__all__ = ["nobody_was_here"]  # fixtures
+__all__ = ["cached_catalog", "cached_set_ups", "nobody_was_here", "repeated_draws"]  # fixtures
 
 
 @pytest.fixture(autouse=True)

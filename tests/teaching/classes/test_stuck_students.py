@@ -11,6 +11,7 @@ from core.simulator.faults import act
 from core.teaching.classes.assigning import assignments
 from core.teaching.classes.class_settings import courses
 from core.teaching.classes.enrollment import roster
+from tests.support.teaching.classroom.shared_results import use_data_folder
 from tests.support.teaching.classroom.students import seat
 from tests.support.teaching.labs.custom_lab import home, write_lab
 
@@ -30,7 +31,7 @@ wants:
 
 @pytest.fixture
 def lab(home, settings, tmp_path_factory, wall_clock):
-    settings.DATA_DIR = tmp_path_factory.mktemp("data")
+    use_data_folder(settings, tmp_path_factory.mktemp("data"))
     write_lab(home, STEP)
     return assignments.add(courses.create(), "lab", "mine", assignments.Schedule())
 

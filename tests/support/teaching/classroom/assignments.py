@@ -13,6 +13,7 @@ from core.models import Assignment, AssignmentWork
 from core.teaching.classes import dates
 from core.teaching.classes.class_settings import courses
 from core.teaching.classes.enrollment import roster
+from tests.support.teaching.classroom.shared_results import use_data_folder
 from tests.support.teaching.labs.custom_lab import write_lab
 
 QUESTION = "---\nkind: write\ntitle: Name it\nask: Which?\naccept: [etcd]\npoints: 5\n---\n"
@@ -65,5 +66,5 @@ class Assigned:
 
 @pytest.fixture(autouse=True)
 def folder(home, settings, tmp_path_factory):
-    settings.DATA_DIR = tmp_path_factory.mktemp("data")
+    use_data_folder(settings, tmp_path_factory.mktemp("data"))
     return write_lab(home, QUESTION + GOAL)
