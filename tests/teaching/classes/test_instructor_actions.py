@@ -27,7 +27,7 @@ from core.teaching.labs.step_state import ANNOUNCED_MAX, announced_faults
 from core.teaching.runs import teacher_undo
 from core.teaching.scripts.virtual_cluster import state_of
 from core.terminal.kubectl.client import Client, user_of
-from tests.support.teaching.classroom.graded_labs import begun, goals, graded, play, with_goals
+from tests.support.teaching.classroom.graded_labs import begun, begun_after, goals, graded, play, with_goals
 from tests.support.teaching.classroom.people import student_in
 from tests.support.terminal.workstation.learner import learner_at
 from tests.support.web.dashboard.hand import client_of
@@ -43,7 +43,8 @@ POD_WRITES = "history.exists(h, h.resource == 'pods')"
 @pytest.fixture
 def desk():
     """A student's run of a lab, with the Deployment `shop` on every node."""
-    desk = begun(10, "kubectl create deployment shop --image=nginx --replicas=3", "run 40s", "open Pull the plug")
+    desk = begun_after(10, "kubectl create deployment shop --image=nginx --replicas=3", "run 40s")
+    play(desk, "open Pull the plug")
     student_in(desk.on.cluster, "Zoë")
     Cluster.objects.update(guest=True)
     desk.on.cluster.guest = True

@@ -2,11 +2,15 @@
 
 import io
 from dataclasses import replace
+from functools import cache
 
+from core.simulator.engine.lifecycle import checkpoint
 from core.simulator.faults import act
+from core.teaching.authoring.solutions.player import Player
 from core.teaching.exercise_format.clauses import Must
 from core.teaching.expressions.compiling import Expression
 from core.teaching.runs.grading import grade
+from core.teaching.scripts.virtual_cluster import VirtualCluster
 from core.web.common.access.visitor import TEACHER
 from tests.support.teaching.labs import words
 from tests.support.teaching.labs.catalog import CATALOGUE
@@ -24,8 +28,32 @@ def play(desk, *lines):
     return desk
 
 
+def desk_for(number):
+    return words.Desk(next(CATALOGUE.glob(f"{number:02}-*")))
+
+
 def begun(number, *lines):
-    return play(words.Desk(next(CATALOGUE.glob(f"{number:02}-*"))), "begin", *lines)
+    return play(desk_for(number), "begin", *lines)
+
+
+@cache
+def _state_after(number, lines):
+    desk = begun(number, *lines)
+    desk.on.host.server.flush_traces()
+    state = checkpoint.take(desk.on.cluster, now=desk.on.now)
+    desk.close()
+    desk.on.cluster.delete()
+    return state
+
+
+def begun_after(number, *lines):
+    """Begin a lab in a copy of the cluster that `lines` leave. They are played once, and must not answer a step."""
+    state = _state_after(number, lines)
+    desk = desk_for(number)
+    cluster = VirtualCluster(checkpoint.put(state, "test"), state.time)
+    desk.player = Player(desk.lab, cluster)
+    desk.world = words.PlayedWorld(cluster)
+    return desk
 
 
 def goals(desk):
