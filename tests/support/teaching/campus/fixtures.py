@@ -6,7 +6,8 @@ import pytest
 from django.core.management import call_command
 from django.test import Client
 
-from core.teaching.campus import id_tokens
+from core.teaching.campus import id_tokens, registration
+from tests.support.teaching.campus.course_total import shared_key
 from tests.support.teaching.campus.platform import Platform, running_platform
 
 
@@ -23,7 +24,8 @@ def mode():
 
 
 @pytest.fixture
-def platform(mode):
+def platform(mode, monkeypatch):
+    monkeypatch.setattr(registration, "_new_key", shared_key)
     id_tokens._key_client.cache_clear()  # an earlier platform may have had the same port
     with running_platform("http://testserver", mode) as started:
         call_command(*started.registration)

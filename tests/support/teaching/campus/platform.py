@@ -23,6 +23,8 @@ from core.teaching.campus.grade_service import SCORE_SCOPE, SCORE_TYPE
 from core.teaching.campus.registration import _new_key
 from tests.support.tools.table import TOOLS
 
+platform_key = cache(_new_key)
+
 
 @cache
 def open_edx():
@@ -62,7 +64,7 @@ class Platform(ThreadingHTTPServer):
         self.now, self.posted, self.refusal = time.time, 0, None
         self.line_item = f"{self.url}/items/1?type=2"
         self.lti = open_edx().LtiAdvantageConsumer(
-            *(self.url, f"{tool}/campus/lti/login", f"{tool}/campus/lti/launch", "tool", "1", _new_key(), "key-1"),
+            *(self.url, f"{tool}/campus/lti/login", f"{tool}/campus/lti/launch", "tool", "1", platform_key(), "key-1"),
             redirect_uris=[f"{tool}/campus/lti/launch"],
             tool_keyset_url=f"{tool}/campus/lti/keys",
         )
