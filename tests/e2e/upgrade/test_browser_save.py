@@ -29,9 +29,15 @@ def rows_in(saved, query):
         return set(database.execute(query))
 
 
-def test_the_clusters_keep_their_objects_and_files_and_still_run(open_tab, saved):
+def test_a_save_keeps_its_clusters_and_its_labs(open_tab, saved):
     tab = open_tab(saved)
     assert tab.error == ""
+    check_clusters(tab, saved, new_save=open_tab().save())
+    check_labs(tab)
+
+
+def check_clusters(tab, saved, new_save):
+    """The clusters keep their objects and files, and still run."""
     tab.type("link", "echo $(cat note; kubectl get configmap tea -o jsonpath={.data.flavor})", "kept-42 green")
     tab.type("link", "kubectl scale deployment tea --replicas=3; kubectl rollout status deployment tea", "rolled out")
     tab.type("link", "kubectl exec deploy/tea -- curl -s tea", "Welcome to nginx")
@@ -42,11 +48,11 @@ def test_the_clusters_keep_their_objects_and_files_and_still_run(open_tab, saved
     assert rows_in(saved, OBJECTS) <= rows_in(saved_again, OBJECTS)
     assert rows_in(saved_again, "SELECT name FROM core_upgradestep") == set()
     migrations = "SELECT app, name FROM django_migrations"
-    assert rows_in(open_tab().save(), migrations) <= rows_in(saved_again, migrations)
+    assert rows_in(new_save, migrations) <= rows_in(saved_again, migrations)
 
 
-def test_a_completed_lab_counts_and_a_started_lab_continues(open_tab, saved):
-    tab = open_tab(saved)
+def check_labs(tab):
+    """A completed lab counts, and a started lab continues."""
     completed = tab.get("/labs/").decode().partition('id="lab-basics-pods"')[2].partition("</li>")[0]
     assert "✓ Finished" in completed
     assert "Answers correct on the first try: 3 of 3." in completed
