@@ -15,11 +15,8 @@ from core.teaching.exercise_format.loading.registry import lab_named
 from core.teaching.game_days.session import GameDaySession
 from core.teaching.runs.lab_run import LabSession
 from core.terminal.workstation.home import files_of_student
-from tests.support.upgrade.backups import migrated
 from tests.support.upgrade.clusters import FIXTURES, containers, reimport, resume, run
 from tests.support.upgrade.gradebooks import released_columns
-
-__all__ = ["migrated"]  # fixtures
 
 pytestmark = [
     pytest.mark.usefixtures("database"),

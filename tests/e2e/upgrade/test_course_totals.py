@@ -12,13 +12,9 @@ from core.lib.instance.progress import Progress
 from core.models import AssignmentWork, Course, TotalChange, UpgradeStep
 from core.teaching.upgrade import course_totals, missing_scores
 from core.teaching.upgrade.steps import run_pending_steps
-from tests.support.upgrade.backups import migrated
+from tests.support.soak import sweep
 from tests.support.upgrade.clusters import FIXTURES
-from tests.support.upgrade.gradebooks import unpack_editions
 from tests.support.wall_clock import stop_wall_clock
-
-__all__ = ["migrated"]  # fixtures
-
 
 CHANGED = {
     "aea12f78": {"Student 2": (0, None)},
@@ -37,10 +33,8 @@ BACKUPS = ["aea12f78-backup.zip", "a43662dc-backup.zip", "2f1a4656-backup.zip"]
 
 
 @pytest.fixture(autouse=True)
-def released(migrated_database, release, settings, tmp_path):
+def released(migrated_database, release):
     """Stop the clock in the middle of the release's term, if it has one, and return the grades of that time."""
-    settings.DATA_DIR = tmp_path / "data"
-    unpack_editions(release, settings.DATA_DIR)
     term = FIXTURES / f"{release}-term.json"
     if not term.exists():
         return None
@@ -71,7 +65,7 @@ def stored_points():
     return list(AssignmentWork.objects.order_by("pk").values_list(*fields))
 
 
-@pytest.mark.parametrize("release", [*CHANGED, *BACKUPS])
+@pytest.mark.parametrize("release", [*CHANGED, *sweep(BACKUPS, ["aea12f78-backup.zip"])])
 def test_the_points_stay_and_the_history_has_each_changed_total(release):
     points, expected = stored_points(), CHANGED[release.removesuffix("-backup.zip")]
     upgrade()

@@ -1,12 +1,6 @@
 """An exam in an earlier release's data folder keeps its points and its scale, and continues under today's rules."""
 
-import lzma
-import sqlite3
-import zipfile
-from contextlib import ExitStack, closing
-
 import pytest
-from django.core.management import call_command
 from django.test import Client
 from django.urls import reverse
 
@@ -14,7 +8,6 @@ from core.analysis.readmodel.secrecy import BUTTONS
 from core.lib.instance.progress import Progress
 from core.linux.kernel.inodes import FILE, Inode
 from core.models import Assignment, AssignmentWork, Exam, ExamTask, Home, UpgradeStep
-from core.simulator.engine.lifecycle import servers
 from core.teaching.classes.assigned_exams import exam_corrections
 from core.teaching.classes.assigning import assignments
 from core.teaching.classes.grading.grade_history import Reason
@@ -30,8 +23,7 @@ from core.teaching.upgrade import exam_points
 from core.teaching.upgrade.steps import run_pending_steps
 from core.terminal.workstation.home import HomeDirectory, home_of_student
 from core.terminal.workstation.task_files import attach_home, learner_files, student_files
-from tests.support.upgrade.clusters import FIXTURES
-from tests.support.upgrade.databases import default_database
+from tests.support.upgrade.migrating import Stored
 
 ENDED_EXAM = """
 UPDATE core_classroom SET kind = 'exam', lab = 'cka-short';
@@ -50,30 +42,10 @@ UPDATE core_labrun SET steps = json_set(steps, '$.cause.passed', 1, '$.cause.giv
     WHERE lab = 'own-webhook';
 UPDATE core_examtask SET drill = 'own-webhook', run_id = 2 WHERE number = 2;
 """
+UNSTARTED_EXAM = "UPDATE core_classroom SET kind = 'exam', lab = 'cka';"
 ANSWER = "/answer.txt"
 
-
-@pytest.fixture
-def migrate(tmp_path, django_db_blocker, monkeypatch):
-    """Return a function that changes the database of a release with SQL, and migrates it."""
-    monkeypatch.setattr(servers, "_servers", {})
-    with ExitStack() as stack:
-
-        def migrate_changed(commit, changes):
-            with closing(sqlite3.connect(path := tmp_path / "old.sqlite3")) as database:
-                database.executescript(lzma.decompress((FIXTURES / f"{commit}.sql.xz").read_bytes()).decode() + changes)
-            stack.enter_context(django_db_blocker.unblock())
-            stack.enter_context(default_database(path))
-            call_command("migrate", verbosity=0)
-
-        yield migrate_changed
-
-
-@pytest.fixture
-def released_editions(settings, tmp_path):
-    settings.DATA_DIR = tmp_path / "data"
-    with zipfile.ZipFile(FIXTURES / "a43662dc-backup.zip") as backup:
-        backup.extractall(settings.DATA_DIR, [name for name in backup.namelist() if name.startswith("editions/")])
+pytestmark = pytest.mark.usefixtures("migrated_database")
 
 
 def write_own_answer(work):
@@ -83,8 +55,8 @@ def write_own_answer(work):
     home.save()
 
 
-def test_an_ended_exam_keeps_its_points_for_diagnoses_and_a_later_student_gets_its_scale(migrate):
-    migrate("aea12f78", ENDED_EXAM)
+@pytest.mark.parametrize("release", [Stored("aea12f78", ENDED_EXAM)])
+def test_an_ended_exam_keeps_its_points_for_diagnoses_and_a_later_student_gets_its_scale():
     run_pending_steps(Progress(print))
     student = AssignmentWork.objects.get()
     assignment, score = student.classroom, activities()["exam"].score(student)
@@ -101,8 +73,8 @@ def test_an_ended_exam_keeps_its_points_for_diagnoses_and_a_later_student_gets_i
     assert later.home
 
 
-def test_an_assignment_that_nobody_has_started_keeps_its_maximum_and_its_time(migrate):
-    migrate("aea12f78", "UPDATE core_classroom SET kind = 'exam', lab = 'cka';")
+@pytest.mark.parametrize("release", [Stored("aea12f78", UNSTARTED_EXAM)])
+def test_an_assignment_that_nobody_has_started_keeps_its_maximum_and_its_time():
     step = UpgradeStep.objects.get(name="exam_points")
     run_pending_steps(Progress(print))
     assignment = Assignment.objects.get()
@@ -112,8 +84,8 @@ def test_an_assignment_that_nobody_has_started_keeps_its_maximum_and_its_time(mi
     assert Assignment.objects.get().exam_tasks == assignment.exam_tasks
 
 
-def test_a_running_exam_keeps_its_files_and_its_diagnosis_and_can_be_finished(migrate, released_editions, monkeypatch):
-    migrate("a43662dc", RUNNING_EXAM)
+@pytest.mark.parametrize("release", [Stored("a43662dc", RUNNING_EXAM)])
+def test_a_running_exam_keeps_its_files_and_its_diagnosis_and_can_be_finished(monkeypatch):
     work = Exam.objects.get().student
     write_own_answer(work)
     own = student_files(work)
@@ -133,8 +105,8 @@ def test_a_running_exam_keeps_its_files_and_its_diagnosis_and_can_be_finished(mi
     assert student_files(work) == own
 
 
-def test_a_reopened_exam_gets_a_copy_of_the_home_directory_that_it_shared(migrate, released_editions):
-    migrate("a43662dc", "")
+@pytest.mark.parametrize("release", ["a43662dc"])
+def test_a_reopened_exam_gets_a_copy_of_the_home_directory_that_it_shared():
     run_pending_steps(Progress(print))
     exam = Exam.objects.get()
     assert not Home.objects.exclude(exam=None).exists()

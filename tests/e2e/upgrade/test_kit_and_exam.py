@@ -20,12 +20,12 @@ from core.teaching.runs.result import lab_of
 from core.teaching.scripts.virtual_cluster import VirtualCluster, state_of
 from core.terminal.kits.attachment import current_kit
 from tests.support.linux.programs.node.shell import on_workstation
-from tests.support.upgrade.backups import migrated  # noqa: F401
+from tests.support.soak import in_soak
 from tests.support.upgrade.clusters import FIXTURES, containers, resume, run
 from tests.support.upgrade.gradebooks import released_columns
 
-RELEASE_0_2 = ["a43662dc", "a43662dc-backup.zip"]
-RELEASE_0_3 = ["2f1a4656", "2f1a4656-backup.zip"]
+RELEASE_0_2 = ["a43662dc", in_soak("a43662dc-backup.zip")]
+RELEASE_0_3 = ["2f1a4656", in_soak("2f1a4656-backup.zip")]
 pytestmark = pytest.mark.usefixtures("database")
 each_release = pytest.mark.parametrize("release", [*RELEASE_0_2, *RELEASE_0_3])
 

@@ -22,8 +22,7 @@ pytestmark = pytest.mark.parametrize("release", ["7cd8a73a-live"])
 
 
 @pytest.fixture(autouse=True)
-def recorded(database, release, settings, tmp_path):
-    settings.DATA_DIR = tmp_path / "data"
+def recorded(database, release):
     facts = json.loads((FIXTURES / f"{release}.json").read_text())
     stop_wall_clock().time = facts["time"]
     return facts

@@ -10,15 +10,9 @@ from core.models import Assignment, AssignmentWork, Course
 from core.teaching.classes.grading import scores
 from core.teaching.classes.student_work import step_checks
 from tests.support.upgrade.clusters import FIXTURES
-from tests.support.upgrade.gradebooks import released_columns, unpack_editions
+from tests.support.upgrade.gradebooks import released_columns
 
-pytestmark = pytest.mark.usefixtures("data_folder", "database")
-
-
-@pytest.fixture
-def data_folder(release, settings, tmp_path):
-    settings.DATA_DIR = tmp_path / "data"
-    unpack_editions(release, settings.DATA_DIR)
+pytestmark = pytest.mark.usefixtures("database")
 
 
 def rows_of(text):

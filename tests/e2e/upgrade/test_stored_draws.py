@@ -13,9 +13,8 @@ pytestmark = pytest.mark.parametrize("release", ["209844bf", "7cd8a73a"])
 
 
 @pytest.fixture
-def exam(database, release, settings, tmp_path):
+def exam(database, release):
     """The class's exam, before anyone has started it."""
-    settings.DATA_DIR = tmp_path / "data"
     stop_wall_clock().time = json.loads((FIXTURES / f"{release}-term.json").read_text())["grades"][0]["time"]
     Exam.objects.update(student=None)
     return Assignment.objects.get(kind="exam")
