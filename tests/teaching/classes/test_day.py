@@ -1,4 +1,4 @@
-"""A class as docs/first-class.md tells it, in real browsers: a teacher's, and those of five students.
+"""A class as docs/first-class.md tells it, in real browsers: a teacher's, and those of the students.
 
 Each button that the teacher presses is one that the document names, and each that it names is pressed.
 """
@@ -6,6 +6,7 @@ Each button that the teacher presses is one that the document names, and each th
 import csv
 import io
 import re
+from collections import Counter
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -14,6 +15,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from tests.support.chromium import PATIENCE, chromium
 from tests.support.machine import ROOT, Machine
+from tests.support.soak import in_soak
 
 pytestmark = pytest.mark.system
 
@@ -27,15 +29,11 @@ GUESSES = {
     "Dan": "waits",
     "Eve": "fails",
 }  # the choice of each: it waits, it is lost, it fails
+LABELS = {"waits": "It waits", "lost": "It succeeds", "fails": "It fails"}
+EXPORTED = {"waits": "waits", "lost": "succeeds,", "fails": "fails,"}  # the second word of each answer
 
 
-@pytest.fixture(scope="module")
-def machine() -> Iterator[Machine]:
-    with Machine("--no-demo") as started:
-        yield started
-
-
-@pytest.fixture(scope="module")
+@pytest.fixture
 def browser() -> Iterator[Browser]:
     with chromium() as started:
         expect.set_options(timeout=90_000)  # seven pages on two cores, which others may want too
@@ -79,7 +77,10 @@ def guess(page: Page, choice: str) -> None:
     expect(page.get_by_role("button", name="Change answer")).to_be_visible()
 
 
-def test_class_is_taught_as_the_document_says(machine: Machine, browser: Browser) -> None:
+@pytest.mark.parametrize("names", [pytest.param(["Ada", "Cleo"], id="two"), in_soak(list(GUESSES), id="five")])
+def test_class_is_taught_as_the_document_says(empty_machine: Machine, browser: Browser, names: list[str]) -> None:
+    machine, size = empty_machine, len(names)
+    guesses = {name: GUESSES[name] for name in names}
     page = browser.new_context(viewport={"width": 1280, "height": 900}).new_page()
     page.set_default_timeout(90_000)
     teacher = Teacher(page)
@@ -88,25 +89,25 @@ def test_class_is_taught_as_the_document_says(machine: Machine, browser: Browser
     page.get_by_role("combobox", name="First lab").select_option("why-three")
     teacher.press("Open a class")
     code = page.locator(".typed-code").inner_text()
-    students = {name: join(browser, machine, code, name) for name in GUESSES}
-    expect(page.locator(".students tbody tr")).to_have_count(5)
+    students = {name: join(browser, machine, code, name) for name in names}
+    expect(page.locator(".students tbody tr")).to_have_count(size)
 
-    for name, choice in GUESSES.items():
+    for name, choice in guesses.items():
         guess(students[name], choice)
     poll = page.locator("#poll-1")
-    expect(poll).to_contain_text("5 of 5 answered")
+    expect(poll).to_contain_text(f"{size} of {size} answered")
     expect(poll.locator("meter")).to_have_count(0)  # nobody knows yet what the others think
     teacher.press("Show responses")
-    for choice, count in (("It waits", "3"), ("It succeeds", "1"), ("It fails", "1")):
-        expect(poll.locator("li", has_text=choice).locator("strong")).to_have_text(count)
+    for choice, count in Counter(guesses.values()).items():
+        expect(poll.locator("li", has_text=LABELS[choice]).locator("strong")).to_have_text(str(count))
     expect(poll).not_to_contain_text("✓ correct answer")
 
     teacher.press("Add a fault")
     page.locator("select[name=fault]").select_option("kill etcd-0")
     page.locator("select[name=duration]").select_option("")
     teacher.press("Apply to all clusters")
-    expect(page.locator(".notice")).to_contain_text("applied to 5 clusters")
-    expect(page.locator(".parts i.stopped")).to_have_count(5)
+    expect(page.locator(".notice")).to_contain_text(f"applied to {size} clusters")
+    expect(page.locator(".parts i.stopped")).to_have_count(size)
     teacher.press("Pause all clusters")
     expect(students["Ada"].locator("#word")).to_contain_text("Your instructor has paused all clusters")
     teacher.press("Resume all clusters")
@@ -125,9 +126,8 @@ def test_class_is_taught_as_the_document_says(machine: Machine, browser: Browser
         teacher.press("Results as CSV")
     rows = list(csv.DictReader(io.StringIO(Path(download.value.path()).read_text("utf-8-sig"))))
     said = {row["student"]: row["answer"] for row in rows if row["step"] == "What if the leader fails?"}
-    assert {name: said[name].split()[1] for name in GUESSES} == {
-        "Ada": "waits", "Bob": "waits", "Cleo": "succeeds,", "Dan": "waits", "Eve": "fails,",
-    }  # fmt: skip
+    for name, choice in guesses.items():
+        assert said[name].split()[1] == EXPORTED[choice]
     teacher.press("JSON")
     expect(page).to_have_url(re.compile("results.json$"))
     page.go_back()
