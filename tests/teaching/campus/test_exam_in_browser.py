@@ -1,4 +1,7 @@
-"""An exam with two instructors, extra time, a crash and a corrected grade, from the platform's launch to its scores."""
+"""An exam with two instructors, extra time, a crash and a corrected grade, from the platform's launch to its scores.
+
+`make check` has a graded exam in `test_correction_in_browser.py`, and a crash during an exam in `classes/test_term.py`.
+"""
 
 import pytest
 from playwright.sync_api import expect
@@ -19,7 +22,7 @@ from tests.support.teaching.campus.browser_steps import (
 from tests.support.teaching.campus.platform import running_platform
 from tests.support.teaching.classroom.buttons import press
 
-pytestmark = pytest.mark.system
+pytestmark = [pytest.mark.system, pytest.mark.soak]
 
 
 def assign_exam(owner):

@@ -13,6 +13,7 @@ from core.teaching.drills.verdict import Verdict
 from core.teaching.exams import ending
 from core.teaching.runs.activities import activities
 from core.teaching.scripts import checks
+from tests.support.soak import in_soak
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.labs.drills.exams import four_tasks
 from tests.support.teaching.labs.drills.runs import NAME
@@ -23,6 +24,8 @@ NAMES = {"lab": "why-three", "drill": NAME, "exam": "cka", "cluster": "managed"}
 DATES = [(None, None), (1, None), (-3, None), (None, 2), (None, -2), (-3, 2), (-3, -2)]  # due and closing, in hours
 EXTENSIONS = [None, -1, 3]
 WAYS = {"none": 2, "end the class": 1, "collect": 10, "hand in": 10}  # each tries every nth combination
+CHECKED_WAYS = {"lab": ["none", "end the class", "collect"], "exam": ["end the class", "collect"], "cluster": ["none"]}
+"""What `make check` tries for the kinds that have their own rules. Any other kind is only handed in."""
 
 
 @pytest.fixture(autouse=True)
@@ -79,8 +82,13 @@ def readers(work, points):
     }
 
 
-@pytest.mark.parametrize("way", WAYS)
-@pytest.mark.parametrize("kind", activities())
+def kinds_and_ways():
+    for kind, way in product(activities(), WAYS):
+        is_checked = way in CHECKED_WAYS.get(kind, ["hand in"])
+        yield (kind, way) if is_checked else in_soak(kind, way)
+
+
+@pytest.mark.parametrize(("kind", "way"), list(kinds_and_ways()))
 def test_all_readers_agree(kind, way):
     work = Assigned(f"{kind}/{NAMES.get(kind) or activities()[kind].choices()[0].name}")
     Assignment.objects.update(manual_maximum=5, is_open_book=kind == "exam")

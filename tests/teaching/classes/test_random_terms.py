@@ -39,6 +39,7 @@ from core.teaching.game_days.budget import Result
 from core.teaching.game_days.session import GameDaySession
 from core.teaching.runs.activities import assign_cluster
 from core.teaching.scripts import checks
+from tests.support.soak import cases, in_soak
 from tests.support.teaching.campus.course_total import PlatformGradebook
 from tests.support.teaching.classroom.assignments import GOAL, QUESTION, Assigned, folder
 from tests.support.teaching.classroom.exam_tasks import choose, results
@@ -640,7 +641,15 @@ def number(shown):
 
 @pytest.mark.parametrize(
     ("kind", "seed"),
-    [(LabTerm, 0), (LabTerm, 1), (TaskTerm, 0), (TaskTerm, 1), (DrillTerm, 2), (DrillTerm, 3), (GameDayTerm, 1)],
+    [
+        (LabTerm, 0),
+        in_soak(LabTerm, 1),
+        (TaskTerm, 0),
+        in_soak(TaskTerm, 1),
+        (DrillTerm, 2),
+        in_soak(DrillTerm, 3),
+        (GameDayTerm, 1),
+    ],
 )
 def test_every_reader_follows_both_rules(kind, seed, home, monkeypatch):
     term, events = kind(seed, home, monkeypatch), [*EVENTS, *kind.WORK]
@@ -648,13 +657,13 @@ def test_every_reader_follows_both_rules(kind, seed, home, monkeypatch):
     term.play(*events, "end_class", "finish_check", "move_due")
 
 
-@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("seed", cases(1, 2))
 def test_an_exam_follows_all_three_rules(seed, home, monkeypatch):
     term = ExamTerm(seed, home, monkeypatch)
     term.play("answer", *term.random.sample(term.EVENTS, len(term.EVENTS)), "end")
 
 
-@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("seed", cases(1, 2))
 def test_a_student_has_one_total_here_and_on_the_platform(seed, monkeypatch):
     term = CourseTerm(seed, monkeypatch)
     term.play(*term.random.sample(term.EVENTS, len(term.EVENTS)), "wait", "wait")

@@ -16,6 +16,7 @@ from core.teaching.drills.session import DrillSession
 from core.teaching.runs.result import lab_of
 from core.web.dashboard.feed.batches import Position
 from core.web.dashboard.feed.reader import FeedReader
+from tests.support.soak import sweep
 from tests.support.teaching.classroom.live import LiveRoom
 from tests.support.teaching.classroom.live_clusters import LiveClusters
 from tests.support.teaching.classroom.live_set_ups import set_ups  # noqa: F401
@@ -199,7 +200,7 @@ def test_hidden_faults_appear_on_no_page(room, clusters):
     assert announced(room.live, room.live.began + 70) == []
 
 
-@pytest.mark.parametrize("fault", [KILL, PARTITION, DELAY, LOAD])
+@pytest.mark.parametrize("fault", sweep([KILL, PARTITION, DELAY, LOAD], [KILL]))
 def test_each_fault_fails_requests_of_a_repaired_cluster(room, clusters, fault):
     clusters.repair(1)
     clusters.run_to(80, teams=[1])
