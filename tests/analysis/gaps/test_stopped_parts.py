@@ -23,6 +23,7 @@ from tests.support.analysis.gaps import (
 from tests.support.builders import make_pod
 from tests.support.kubernetes.controllers.stage import deployment, service
 from tests.support.linux.programs.node.shell import on_node
+from tests.support.soak import in_soak
 from tests.support.web.dashboard.demo import moment_of
 
 pytestmark = pytest.mark.django_db
@@ -239,7 +240,9 @@ def test_undone_work_is_a_gap_until_the_component_runs_again(name):
     check(varied_world(), *CASES[name])
 
 
-@pytest.mark.parametrize("name", ["lost Pod", "binding", "stop without a runtime", "rule to a deleted Pod"])
+@pytest.mark.parametrize(
+    "name", ["lost Pod", in_soak("binding"), in_soak("stop without a runtime"), in_soak("rule to a deleted Pod")]
+)
 def test_the_kubeadm_layout_has_the_same_gaps(name):
     check(varied_world("kubeadm"), *CASES[name], verbs=("pause", "resume"))  # a kubelet would restart kube-proxy
 

@@ -44,6 +44,7 @@ def test_a_fault_that_blocks_the_repair_becomes_the_cause():
     assert causes(world) == ["fault Component controller-manager"]
 
 
+@pytest.mark.soak
 def test_many_standalone_pods_are_one_incident_and_hide_no_other():
     world = web_cluster()
     kubectl(world, "create configmap settings")

@@ -25,6 +25,7 @@ def steps(world: World) -> list[str]:
     return re.findall(r"^  \d\. (.*)", why(world), re.MULTILINE)
 
 
+@pytest.mark.soak
 def test_a_slow_release_is_told_from_its_cpu_time_while_probes_flap():
     change(world := shop(), "storefront", image="cluster-viz.dev/shop/storefront:1.1")
     world.run(25)

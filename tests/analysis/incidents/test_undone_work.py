@@ -22,6 +22,7 @@ from tests.support.analysis.incidents.readers import agreed_incidents, why
 from tests.support.analysis.why.outlook import get, inject, web_cluster
 from tests.support.builders import make_pod
 from tests.support.gaps.cases import case_of, play
+from tests.support.soak import in_soak
 from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.world import World, played_once
 
@@ -68,28 +69,28 @@ def undone(view: ClusterView) -> list[str]:
 @pytest.mark.parametrize(
     ("fault", "change", "expected", "fails"),
     [
-        (MANAGER, scale, ["Deployment web wants 7 Pods and has 3."], False),
+        in_soak(MANAGER, scale, ["Deployment web wants 7 Pods and has 3."], False),
         (
             MANAGER,
             delete,
             ["Service web still has a deleted Pod as an endpoint.", "Deployment web wants 3 Pods and has 2."],
             True,
         ),
-        (MANAGER, release, [OLD_TEMPLATE], False),
+        in_soak(MANAGER, release, [OLD_TEMPLATE], False),
         (SCHEDULER, scale, ["4 Pods of Deployment web have no node."], False),
-        (SCHEDULER, delete, ["1 Pod of Deployment web has no node."], False),
-        (SCHEDULER, release, ["1 Pod of Deployment web has no node.", OLD_TEMPLATE], False),
-        (KUBELET, scale, [PENDING], False),
+        in_soak(SCHEDULER, delete, ["1 Pod of Deployment web has no node."], False),
+        in_soak(SCHEDULER, release, ["1 Pod of Deployment web has no node.", OLD_TEMPLATE], False),
+        in_soak(KUBELET, scale, [PENDING], False),
         (KUBELET, delete, [PENDING, TERMINATING], False),
-        (KUBELET, release, [PENDING, OLD_TEMPLATE], False),
+        in_soak(KUBELET, release, [PENDING, OLD_TEMPLATE], False),
         (RUNTIME, delete, [TERMINATING], False),
-        (RUNTIME, release, [TERMINATING], False),
-        (PROXY, scale, ["The rules on worker-1 leave out 4 new endpoints of Service web."], False),
+        in_soak(RUNTIME, release, [TERMINATING], False),
+        in_soak(PROXY, scale, ["The rules on worker-1 leave out 4 new endpoints of Service web."], False),
         (PROXY, delete, [f"{RULES} a deleted Pod."], True),
-        (PROXY, release, [f"{RULES} 3 deleted Pods."], True),
-        (LINK, scale, [PENDING, "The rules on worker-1 leave out 3 new endpoints of Service web."], False),
+        in_soak(PROXY, release, [f"{RULES} 3 deleted Pods."], True),
+        in_soak(LINK, scale, [PENDING, "The rules on worker-1 leave out 3 new endpoints of Service web."], False),
         (LINK, delete, [PENDING, TERMINATING, f"{RULES} a deleted Pod, which keeps running."], False),
-        (LINK, release, [PENDING, OLD_TEMPLATE], False),
+        in_soak(LINK, release, [PENDING, OLD_TEMPLATE], False),
     ],
 )
 def test_one_incident_names_the_part_its_undone_work_and_its_users(fault, change, expected, fails):
@@ -289,8 +290,8 @@ def test_ordinary_work_raises_no_incident_and_computes_no_gaps(line):
 @pytest.mark.parametrize(
     ("name", "expected"),
     [
-        ("replicaset", "Deployment frontend wants 7 Pods and has"),
-        ("deployment", "Deployment frontend wants 7 Pods and has"),
+        in_soak("replicaset", "Deployment frontend wants 7 Pods and has"),
+        in_soak("deployment", "Deployment frontend wants 7 Pods and has"),
         ("endpointslice", "ready Pods are not endpoints of Service frontend"),
     ],
 )

@@ -254,7 +254,24 @@ def assert_says(clauses: tuple[Clause, ...], expected: str, has_correction: bool
     assert len(set(corrections_of(*clauses))) == has_correction
 
 
-@pytest.mark.parametrize("name", CALLS)
+@pytest.mark.parametrize(
+    "name",
+    sweep(
+        CALLS,
+        checked=[
+            "dash",
+            "exact",
+            "TLS host",
+            "route dash",
+            "gateway elsewhere",
+            "Service's port",
+            "joined",
+            "group",
+            "subject's kind",
+            "role's kind",
+        ],
+    ),
+)
 def test_a_failed_call_names_what_was_passed_over(name: str) -> None:
     lines, command, expected, has_correction = CALLS[name]
     world = staged(cluster(), *lines)

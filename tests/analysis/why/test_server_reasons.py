@@ -167,6 +167,7 @@ def test_an_init_container_that_waits_gets_the_reason():
     assert "serves no path /health. It serves /, /healthz" in text_of(explained(world, "pod/default/a"))
 
 
+@pytest.mark.soak
 def test_a_probe_follows_the_servers_own_call():
     objects = wordpress("10.64.7.211")
     objects[-1]["spec"]["containers"][0]["readinessProbe"] = probe("/")
@@ -291,6 +292,7 @@ def test_a_service_without_the_called_port_is_found_with_its_own():
     assert [each.mismatch[1:3] for each in chain.clauses if each.mismatch] == [("8080/TCP", "80/TCP")]
 
 
+@pytest.mark.soak
 def test_the_caller_is_corrected_if_others_use_the_port_of_the_service():
     user = app(script("user", "while sleep 1; do wget -qO- api; done"), name="user")[1]
     world = started([*proxy_to(8080), user], 40)
