@@ -11,6 +11,7 @@ import pytest
 from django.db import connection, connections
 from django.db.models.signals import post_migrate
 from hypothesis import given, settings, strategies
+from hypothesis.internal.conjecture import providers
 from playwright.sync_api import expect
 
 from cluster_viz.cli import START_GC_THRESHOLD
@@ -35,6 +36,8 @@ pytest_plugins = [
 # Every run tries the same examples. How long one takes only shows how busy the machine is.
 settings.register_profile("shared", deadline=None, derandomize=True, database=None)
 settings.load_profile("shared")
+# Hypothesis would parse each of our imported modules for constants. The examples would then depend on the selected tests.
+patch.object(providers, "is_local_module_file", lambda path: False).start()
 
 expect.set_options(timeout=PATIENCE)
 
