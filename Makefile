@@ -112,7 +112,7 @@ test-rest: test-tools $(JS_CHECKS)
 	@$(PYTEST) $(BY_FILE) -m "(not quick or system) and not soak"
 	@$(PY) -m tests.support.system.recordings
 
-soak: test-tools $(if $(TESTS),,histories) ## run more seeds, sizes and sweeps (TESTS=path); takes hours
+soak: test-tools $(JS_CHECKS) $(if $(TESTS),,histories) ## run more seeds, sizes and sweeps (TESTS=path); takes hours
 	@$(PYTEST) --dist worksteal -m soak $(TESTS)
 
 test-tools: node

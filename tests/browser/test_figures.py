@@ -74,7 +74,6 @@ def test_another_site_runs_two_figures_from_one_download_and_a_third_replaces_th
     assert len(article.page.workers) == 2
 
 
-@pytest.mark.soak
 def test_a_figure_neither_reads_nor_changes_the_saved_work(article, host):
     tab = Tab(article.page.context)
     tab.page.goto(host.url + LAB)

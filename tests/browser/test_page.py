@@ -168,7 +168,6 @@ def test_the_address_bar_works_in_another_browser_and_a_reload_resumes(tab, host
         other.expect_step(FIRST_STEP)
 
 
-@pytest.mark.soak
 def test_one_tab_of_each_site_owns_the_work(tab, host):
     start_with_note(tab)
     second = Tab(tab.page.context)
@@ -238,7 +237,6 @@ def check_that_a_reload_asks_while_a_command_waits_for_the_worker(tab):
     assert tab.page.evaluate(ASKS)
 
 
-@pytest.mark.soak
 def test_a_reload_asks_first_while_a_command_waits_for_the_first_prompt(tab):
     tab.page.add_init_script(WITHHOLD_SHELL)
     tab.page.goto(LAB)
@@ -251,7 +249,6 @@ def test_a_reload_asks_first_while_a_command_waits_for_the_first_prompt(tab):
     assert tab.page.frames[1].evaluate(ASKS)
 
 
-@pytest.mark.soak
 def test_a_new_build_keeps_the_work_and_the_unchanged_files_even_if_its_download_breaks(tab, host):
     start_with_note(tab)
     manifest = json.loads((host.folder / "manifest.json").read_bytes())
@@ -271,7 +268,6 @@ def test_a_new_build_keeps_the_work_and_the_unchanged_files_even_if_its_download
     assert not [name for name, _ in host.sent if name.startswith(("memory-", "files-", "runtime-", "pyodide/"))]
 
 
-@pytest.mark.soak
 def test_failures_of_the_storage_the_worker_and_the_save_keep_the_work(tab):
     tab.page.add_init_script(MANUAL_WATCHDOG)
     start_with_note(tab)

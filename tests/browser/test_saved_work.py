@@ -57,7 +57,6 @@ def test_what_shows_as_done_survives_the_end_of_the_page_without_an_unload_event
     tab.run("kubectl get configmap tea -o name", "configmap/tea")
 
 
-@pytest.mark.soak
 def test_a_reminder_leads_to_an_export_that_another_browser_imports(tab, host, browser):
     tab.page.add_init_script(COUNT_PERSISTS)
     tab.page.goto(LAB)

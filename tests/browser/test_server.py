@@ -256,7 +256,6 @@ def test_a_save_waits_for_the_end_of_a_transaction_and_has_a_limit(open_tab):
     assert len(tab.save()) < (empty + 100_000) * 4 / 3
 
 
-@pytest.mark.soak
 def test_a_save_of_an_earlier_release_is_migrated(open_tab, snapshot):
     tab = open_tab()
     tab.post("/link/manifests", text=POD)
