@@ -16,6 +16,8 @@ from core.linux.programs.coredns import rewrite
 from core.linux.programs.http import Request
 from tests.support.kubernetes.cloud.gateway.builders import gateway, path, route, rule
 
+pytestmark = pytest.mark.quick
+
 PATTERN = r"/letters/\p{L}+"
 MESSAGE = f"outside the installed product, the regular expression {PATTERN} is not simulated"
 REQUEST = Request("GET", "/letters/abc", [("Host", "shop.test")])

@@ -15,6 +15,8 @@ from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.kinds import CPU_MAX
 from core.simulator.jobs.protocol import JobCanceled, JobDied, JobStalled, Reply
 
+pytestmark = pytest.mark.quick
+
 atexit.register(single.loop.close)
 
 

@@ -10,6 +10,8 @@ from django.core.management import CommandError, call_command
 from core.hosting import clients
 from tests.support.machine import ROOT
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.fixture
 def offer(settings, tmp_path, monkeypatch):

@@ -11,6 +11,8 @@ import yaml
 from core.lib.instance import environment
 from tools.docs.cli import parsers
 
+pytestmark = pytest.mark.quick
+
 ROOT = Path(__file__).resolve().parents[2]
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text())
 IMAGE = dict(re.findall(r"^([A-Z]+) (.+)$", (ROOT / "Dockerfile").read_text().replace("\\\n", ""), re.MULTILINE))

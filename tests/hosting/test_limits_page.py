@@ -4,6 +4,10 @@ import re
 from pathlib import Path
 from pkgutil import resolve_name
 
+import pytest
+
+pytestmark = pytest.mark.quick
+
 PAGE = Path(__file__).resolve().parents[2] / "docs" / "reference/limits.md"
 ROW = re.compile(r"\| .+ \| (?P<number>[\d,.]+) ?(?P<unit>\w*).* <!-- (?P<constant>[\w.]+) --> \|")
 UNITS = {"KiB": 1 << 10, "MiB": 1 << 20, "GiB": 1 << 30}

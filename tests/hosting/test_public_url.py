@@ -13,6 +13,8 @@ from core.simulator.engine.lifecycle.addresses import web_url
 from core.teaching.classes.enrollment import roster
 from core.teaching.exercise_format.loading.registry import lab_named
 
+pytestmark = pytest.mark.quick
+
 URL = "https://k8s.example:8443"
 
 

@@ -3,8 +3,12 @@
 from types import SimpleNamespace
 from typing import Any
 
+import pytest
+
 from core.journal import Announcement, announce, announce_end, on_announcement, on_commit
 from core.models import Cluster
+
+pytestmark = pytest.mark.quick
 
 
 def transaction(*keys: str) -> Any:

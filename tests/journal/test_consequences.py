@@ -17,6 +17,8 @@ from core.journal.events import (
 from core.journal.events.base import JournalEvent
 from core.journal.reading import Entry
 
+pytestmark = pytest.mark.quick
+
 ADMIN, MANAGER, KUBELET = "kubernetes-admin", "system:manager", "system:node:worker-1"
 
 

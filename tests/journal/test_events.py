@@ -8,6 +8,8 @@ from core.journal.events import DERIVED, JOURNALED, KINDS, RaftMessage, RoleChan
 from core.journal.events.base import JournalEvent
 from tests.support.journal.examples import EXAMPLES
 
+pytestmark = pytest.mark.quick
+
 
 def test_every_kind_has_an_example_and_a_name_of_its_own() -> None:
     assert [type(example) for example in EXAMPLES] == list(JOURNALED)

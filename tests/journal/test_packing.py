@@ -12,7 +12,7 @@ from core.models import Cluster, JournalEntry
 from core.simulator.engine.history.clusterfile import writing
 from core.simulator.engine.lifecycle import checkpoint
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.quick, pytest.mark.django_db]
 
 APPEND = RaftMessage("MsgApp", "etcd-0", "etcd-1", 2)
 ENTRIES = [

@@ -6,7 +6,7 @@ from core.journal.events import RequestAnswered, RoleChanged
 from core.journal.reading import Entry, after, newest
 from core.models import Cluster, JournalEntry
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.quick, pytest.mark.django_db]
 
 
 @pytest.fixture

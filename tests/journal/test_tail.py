@@ -9,6 +9,8 @@ import pytest
 from core.journal import Announcement, notify_listeners
 from core.journal.tail import Tail
 
+pytestmark = pytest.mark.quick
+
 
 class Source:
     """Cluster 7, of which others commit revision after revision; each look takes in all there is."""

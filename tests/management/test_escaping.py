@@ -17,6 +17,8 @@ from tests.support.analysis.incidents.manifests import workload
 from tests.support.analysis.incidents.readers import why
 from tests.support.world import World
 
+pytestmark = pytest.mark.quick
+
 HOSTILE = "\x1b]0;title\x07\x1b[2J\x9b2J\rboom\u202e"
 ESCAPED = r"\x1b]0;title\x07\x1b[2J\x9b2J\rboom\u202e"
 

@@ -6,6 +6,8 @@ from django.db import IntegrityError, connection, transaction
 
 from core.models.bulk import CACHE_KIB, large_cache
 
+pytestmark = pytest.mark.quick
+
 
 def cache_size():
     return connection.connection.execute("PRAGMA cache_size").fetchone()[0]

@@ -7,7 +7,7 @@ from django.test.utils import CaptureQueriesContext
 from core.simulator.engine.lifecycle.checkpoint import PARTS, empty
 from tests.support.world import World
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 
 
 def test_emptying_a_cluster_takes_one_statement_for_each_table():

@@ -9,7 +9,7 @@ from django.db.migrations.recorder import MigrationRecorder
 
 from core.models.schema import is_migrated
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.quick, pytest.mark.django_db]
 
 
 @pytest.fixture(autouse=True)

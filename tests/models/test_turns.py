@@ -10,6 +10,8 @@ from core.lib.instance.waits import Waits
 from tests.support.machine import eventually
 from tests.support.models.locks import is_locked
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("together", "order"),

@@ -8,6 +8,8 @@ from django.db import connection
 from core.models import Cluster, Component, write_ahead_log
 from core.models.store import store
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.django_db
 @pytest.mark.parametrize(("running", "nodes", "mib"), [(0, 3, 2), (3, 0, 5), (40, 0, 32), (0, 100, 5)])

@@ -2,7 +2,11 @@
 
 import re
 
+import pytest
+
 from core.lib.instance.paths import ROOT
+
+pytestmark = pytest.mark.quick
 
 SYNCHRONIZED_TAG = re.compile(r"<\w+\s[^<]*?\shx-sync=[^<]*")
 SENDS_REQUESTS = re.compile(r'hx-(get|post|boost)=|id="(lab|manifest-editor)"')  # scripts use these two

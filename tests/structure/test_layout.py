@@ -7,6 +7,8 @@ import pytest
 
 from tests.support.machine import ROOT
 
+pytestmark = pytest.mark.quick
+
 TESTS = ROOT / "tests"
 SOURCES = [path for path in sorted(TESTS.rglob("*.py")) if "node_modules" not in path.parts]
 LAYERS = {"teaching", "web", "analysis", "terminal", "simulator", "kubernetes", "linux", "lib"}

@@ -6,6 +6,8 @@ from core.kubernetes.apiserver import strategies, tables
 from core.lib.apimachinery import conversion, defaults, fieldselectors, validation
 from core.lib.kube.resources import REGISTRY
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     "table",

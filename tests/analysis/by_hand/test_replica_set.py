@@ -10,7 +10,7 @@ from core.lib.kube.pods import is_ready
 from tests.support.analysis.by_hand import Player
 from tests.support.kubernetes.controllers.stage import pod
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.quick, pytest.mark.django_db]
 
 
 @pytest.fixture

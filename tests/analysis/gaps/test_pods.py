@@ -8,6 +8,8 @@ from tests.support.analysis.gaps import line_of
 from tests.support.builders import make_pod
 from tests.support.web.dashboard.scene import scene, stamp
 
+pytestmark = pytest.mark.quick
+
 DELETED = {"deletionTimestamp": stamp(5), "deletionGracePeriodSeconds": 30}
 UNSCHEDULABLE = {"conditions": [{"type": "PodScheduled", "status": "False", "reason": "Unschedulable"}]}
 BOUND, RUNNING = {"nodeName": "worker-1"}, {"phase": "Running"}

@@ -14,7 +14,7 @@ from core.simulator.engine.lifecycle import servers
 from tests.support.terminal.workstation.learner import learner_at
 from tests.support.world import World
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 
 VALUE = "madeUp-7731x"
 ENCODED = b64encode(VALUE.encode()).decode()

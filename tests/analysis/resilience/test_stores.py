@@ -4,6 +4,8 @@ import pytest
 
 from core.analysis.references.stores import is_idle, store_of
 
+pytestmark = pytest.mark.quick
+
 CLAIM = {"mount": "/data", "source": "persistentVolumeClaim"}
 
 

@@ -6,6 +6,8 @@ from core.analysis.references.model import Field
 from core.analysis.why.answer import fails
 from core.analysis.why.mismatches import with_correction
 
+pytestmark = pytest.mark.quick
+
 
 def test_a_clause_that_blames_no_field_refuses_a_correction() -> None:
     field = Field("pods", "default", "web", ("spec", "dnsPolicy"))

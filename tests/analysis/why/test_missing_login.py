@@ -11,7 +11,7 @@ from tests.support.analysis.incidents.manifests import service, workload
 from tests.support.analysis.why.lookups import text_of
 from tests.support.traffic.clusters import view_of
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 
 PROBE = "readinessProbe: {exec: {command: [redis-cli, ping]}}"
 REDIS = workload("redis", f"image: 'redis:7', args: [--requirepass, sesame], {PROBE}")

@@ -11,6 +11,8 @@ from tests.support.analysis.why.asked import asked
 from tests.support.builders import PodBuilder, make_node, make_pod, make_service, make_slice
 from tests.support.web.dashboard.scene import past, scene
 
+pytestmark = pytest.mark.quick
+
 WEB = make_service("web").selects(app="web").port(80).obj()
 
 

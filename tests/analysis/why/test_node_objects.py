@@ -6,7 +6,7 @@ from tests.support.analysis.why.asked import asked
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.quick, pytest.mark.django_db]
 
 
 def test_a_node_without_a_kubelet_is_not_said_to_be_full():

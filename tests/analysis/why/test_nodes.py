@@ -12,6 +12,8 @@ from tests.support.analysis.why.leases import lease
 from tests.support.builders import DEFAULT_TOLERATIONS, make_node, make_pod
 from tests.support.web.dashboard.scene import past, scene, stamp
 
+pytestmark = pytest.mark.quick
+
 NODE = "node/worker-1"
 OFF = {"states": {NODE: "stopped"}}
 NO_MANAGER = {"states": {NODE: "stopped", "controller-manager": "stopped"}}

@@ -2,7 +2,11 @@
 
 from types import SimpleNamespace
 
+import pytest
+
 from core.analysis.readmodel.pod_secrets import SecretValues
+
+pytestmark = pytest.mark.quick
 
 
 def test_an_explanation_quotes_no_value_in_base64():

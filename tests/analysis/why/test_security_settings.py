@@ -8,7 +8,7 @@ from tests.support.analysis.why.asked import asked
 from tests.support.web.dashboard.demo import moment_of
 from tests.support.world import World
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 
 
 def test_a_runtime_handler_that_the_node_lacks():

@@ -12,6 +12,8 @@ from tests.support.analysis.why.usage import IDLE, OVERLOADED, edge, pod
 from tests.support.builders import make_service, make_slice
 from tests.support.web.dashboard.scene import NOW, scene
 
+pytestmark = pytest.mark.quick
+
 THROTTLED = OVERLOADED._replace(cpu=200, cpu_limit=200, throttled=100)
 NO_WORKERS = OVERLOADED._replace(workers=8, cpu_available=4000)
 HOG = PodUsage("default/hog", "Pod/default/hog", 3765, 0, 20, 2000, 0, 0, 0)

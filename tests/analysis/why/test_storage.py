@@ -13,6 +13,8 @@ from tests.support.builders import make_pod
 from tests.support.volumes import make_claim, make_class, make_volume
 from tests.support.web.dashboard.scene import scene, stamp
 
+pytestmark = pytest.mark.quick
+
 DISK_DRIVER = "disk.csi.cluster-viz.dev"
 CLAIM = "claim/default/data"
 CLASS = make_class("standard", "WaitForFirstConsumer", DISK_DRIVER)

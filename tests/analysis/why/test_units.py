@@ -8,6 +8,8 @@ from tests.support.linux.programs.node.units import edit, restart
 from tests.support.web.dashboard.demo import moment_of
 from tests.support.world import World
 
+pytestmark = pytest.mark.quick
+
 EXITS = "The unit kubelet on worker-1 exits each time it starts"
 REFUSED = "The kubelet on worker-1 is running, but cannot use the API server"
 REMEDY = "does not resolve on its own: run ssh worker-1 and journalctl -u kubelet, and repair the node's files"

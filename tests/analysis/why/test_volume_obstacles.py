@@ -6,7 +6,7 @@ from core.analysis.incidents.explanations import explain
 from tests.support.analysis.why.servers import manifest, started, text_of
 from tests.support.traffic.clusters import view_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.quick, pytest.mark.django_db]
 COMMON = {"accessModes": ["ReadWriteOnce"], "storageClassName": "slow"}
 
 

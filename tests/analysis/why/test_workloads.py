@@ -15,6 +15,8 @@ from tests.support.builders import Builder, make_node, make_pod
 from tests.support.kubernetes.controllers.workloads.autoscalers import make_hpa
 from tests.support.web.dashboard.scene import past, scene, stamp
 
+pytestmark = pytest.mark.quick
+
 WEB = "object/deployments.apps/default/web"
 NO_MANAGER = {"states": {"controller-manager": "stopped"}}
 

@@ -13,6 +13,8 @@ from tests.support.compare.mutations import Mutation
 from tests.support.compare.servers import Response, load_peer
 from tests.support.machine import ROOT
 
+pytestmark = pytest.mark.quick
+
 
 def rejection(*causes: tuple[str, str]) -> Response:
     return Response(422, {"details": {"causes": [{"field": field, "message": message} for field, message in causes]}})

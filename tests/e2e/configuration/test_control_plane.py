@@ -4,6 +4,8 @@ import pytest
 
 from tests.support.linux.kernel.node import Node
 
+pytestmark = pytest.mark.quick
+
 REQUIRED = "--etcd-servers=http://127.0.0.1:2379 --service-account-issuer=a --service-account-signing-key-file=/key"
 SCHEDULER = "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n"
 FILES = {

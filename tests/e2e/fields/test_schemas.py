@@ -12,6 +12,8 @@ from core.kubernetes.apiserver.verbs.effectless import no_effect_warnings, shown
 from core.lib.kube.definitions import REFERENCE, definition_name, definitions
 from tests.support.fields.table import CASES, KINDS, ROWS, FieldPath, choices_in, object_of
 
+pytestmark = pytest.mark.quick
+
 CONTAINER = "io.k8s.api.core.v1.Container"
 METADATA = "io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta"
 

@@ -5,7 +5,7 @@ import pytest
 from tests.support.hostile.samples import NAMESPACE, STORED, sample
 from tests.support.world import World
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 
 
 def test_there_is_a_valid_sample_of_every_stored_kind() -> None:

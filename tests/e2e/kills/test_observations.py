@@ -4,6 +4,8 @@ import pytest
 
 from tests.support.kills.observations import Observations
 
+pytestmark = pytest.mark.quick
+
 
 def at(revision, value="a"):
     return {"metadata": {"name": "one", "uid": "1", "resourceVersion": str(revision)}, "data": value}

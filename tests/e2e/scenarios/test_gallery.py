@@ -6,7 +6,7 @@ from core.simulator.engine.creation.clusters import create
 from core.web.dashboard.gallery import BLANK, STARTS, WELCOME, UnknownStart, all_starts, free_name, start_named
 from tests.support.machine import ROOT
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 
 FOLDER = ROOT / "core/web/dashboard/gallery/starts"
 

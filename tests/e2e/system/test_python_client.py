@@ -7,7 +7,7 @@ import requests
 from kubernetes import client, config, watch
 from websockets.sync.client import connect
 
-pytestmark = pytest.mark.timeout(180)
+pytestmark = [pytest.mark.quick, pytest.mark.timeout(180)]
 
 DEPLOYMENT = {
     "metadata": {"name": "web"},

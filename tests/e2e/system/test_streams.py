@@ -16,7 +16,7 @@ from kubernetes import client, config, stream
 from tests.support.machine import eventually
 from tests.support.simulator.engine.streams.inline import pod
 
-pytestmark = pytest.mark.timeout(300)
+pytestmark = [pytest.mark.quick, pytest.mark.timeout(300)]
 
 PODS = "/api/v1/namespaces/default/pods"
 

@@ -16,6 +16,8 @@ from core.simulator.engine.lifecycle.upgrade_nodes import converted
 from tests.support.kubernetes.kubelet.pod.looks import pod
 from tests.support.linux.kernel.node import START, Node, Running
 
+pytestmark = pytest.mark.quick
+
 SANDBOX = Sandbox("s", "default/web", "", 0, "10.244.1.2", 1, START, START)
 DISK = {"mounts": [["/data", True]], "volumes": [["/data", "disk-1", ""]]}
 APPENDS = "while true; do echo tick >> /data/log; sleep 10; done"

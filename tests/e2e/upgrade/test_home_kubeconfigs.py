@@ -9,7 +9,7 @@ from core.models import Home, HomeFile
 from tests.support.linux.programs.node.shell import on_workstation
 from tests.support.world import World
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 
 MIGRATION = import_module("core.migrations.0099_home_kubeconfigs")
 STORED = """apiVersion: v1

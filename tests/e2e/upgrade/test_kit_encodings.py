@@ -11,7 +11,7 @@ from django.db import connection
 from core.models import StoredKit
 from core.terminal.kits.storage import load
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.quick, pytest.mark.django_db]
 
 TEXTS = {
     "kit.toml": '[urls]\r\n"https://example.com/a.yaml" = "ä.yaml"\r\n[images]\r\ncart = "./images/cart.txt"\r\n',

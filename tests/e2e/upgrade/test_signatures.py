@@ -2,8 +2,12 @@
 
 import re
 
+import pytest
+
 from core.simulator.processes.celery_app import app
 from tests.support.machine import ROOT
+
+pytestmark = pytest.mark.quick
 
 SOURCE = "".join(path.read_text() for path in (ROOT / "core").rglob("*.py"))
 

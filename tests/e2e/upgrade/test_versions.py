@@ -16,7 +16,7 @@ from core.teaching.scripts.virtual_cluster import VirtualCluster
 from tests.support.kinds import STORED
 from tests.support.upgrade.clusters import FIXTURES
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 
 FOLDER = FIXTURES / "versions"
 ADVICE = """Open runs and regraded submissions would count these differences as the learner's changes.

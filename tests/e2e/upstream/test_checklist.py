@@ -18,6 +18,8 @@ from tests.support.machine import ROOT
 from tests.support.upstream import checklist
 from tests.support.upstream.checklist import GATES, WARNINGS
 
+pytestmark = pytest.mark.quick
+
 ENTRIES = [*GATES, *WARNINGS]
 WARNING_CASES = yaml.safe_load((ROOT / "tests/kubernetes/apiserver/http/warnings.yaml").read_text())
 

@@ -5,6 +5,8 @@ import pytest
 from core.lib.kube.requests import PatchType
 from tests.support.kubernetes.apiserver.objects import deployment
 
+pytestmark = pytest.mark.quick
+
 RESOURCE = "deployments.apps"
 
 

@@ -5,6 +5,8 @@ import pytest
 from core.lib.kube.errors import Expired
 from tests.support.world import World
 
+pytestmark = pytest.mark.quick
+
 
 def test_a_continue_token_lasts_five_to_ten_minutes(db):
     world = World(members=1, workers=1)

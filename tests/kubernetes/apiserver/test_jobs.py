@@ -4,6 +4,8 @@ import pytest
 
 from core.lib.kube.errors import Invalid
 
+pytestmark = pytest.mark.quick
+
 TEMPLATE = {"spec": {"restartPolicy": "Never", "containers": [{"name": "c", "image": "busybox:1.36"}]}}
 
 

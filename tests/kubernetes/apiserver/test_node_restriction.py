@@ -1,8 +1,12 @@
 """With a kubelet's credentials, you cannot make its node attract Pods."""
 
+import pytest
+
 from core.lib.kube.requests import PatchType, Request, node_user
 from tests.support.kubernetes.apiserver.webhooks.cluster import error_of, submit
 from tests.support.world import World
+
+pytestmark = pytest.mark.quick
 
 
 def patch(**body):

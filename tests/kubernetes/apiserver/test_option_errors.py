@@ -6,6 +6,8 @@ from core.kubernetes.apiserver.processing.options import check
 from core.lib.kube.errors import Invalid
 from core.lib.kube.requests import Request
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("verb", "options"),

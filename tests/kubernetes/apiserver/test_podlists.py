@@ -3,6 +3,7 @@
 from random import Random
 
 import orjson
+import pytest
 
 from core.kubernetes.apiserver import podlists
 from core.kubernetes.apiserver.http.negotiation import Form
@@ -12,6 +13,8 @@ from core.lib.kube.resources import REGISTRY
 from core.lib.kube.timerecord import TimeRecord, set_record
 from core.lib.kube.times import timestamp
 from tests.support.kubernetes.apiserver.objects import pod
+
+pytestmark = pytest.mark.quick
 
 
 def stored(name, seconds):

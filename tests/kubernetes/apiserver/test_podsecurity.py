@@ -9,6 +9,8 @@ from tests.support.kubernetes.apiserver.objects import pod
 from tests.support.kubernetes.apiserver.warnings import send
 from tests.support.told import answers, watch
 
+pytestmark = pytest.mark.quick
+
 VIOLATION = 'PodSecurity "baseline:latest": host namespaces (hostPID=true)'
 
 

@@ -1,6 +1,10 @@
 """Clusters share the sets of equal RBAC rules."""
 
+import pytest
+
 from core.kubernetes.apiserver.access.authorization import compiled
+
+pytestmark = pytest.mark.quick
 
 
 def test_equal_lists_share_one_set():

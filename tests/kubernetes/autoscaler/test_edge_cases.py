@@ -12,7 +12,7 @@ from core.models.limits import GUEST
 from tests.support.analysis.incidents.readers import why
 from tests.support.kubernetes.autoscaling import Autoscaled, pod_spec
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.quick, pytest.mark.django_db]
 BY_ZONE = {"labelSelector": {"matchLabels": {"app": "web"}}, "topologyKey": ZONE}
 
 

@@ -6,6 +6,8 @@ from hypothesis import strategies as st
 
 from core.kubernetes.client import Agenda
 
+pytestmark = pytest.mark.quick
+
 
 def test_loops_are_served_in_the_order_they_became_ready():
     agenda = Agenda(0.0)

@@ -7,6 +7,8 @@ from core.lib.kube.errors import Conflict, NotFound
 from core.lib.kube.requests import PatchType, Request, User
 from tests.support.kubernetes.client.script import answered, pod
 
+pytestmark = pytest.mark.quick
+
 ME = User("me")
 POD = pod("a")
 

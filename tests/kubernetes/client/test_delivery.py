@@ -1,9 +1,13 @@
 """Who was told: all who heard of a change, and nobody else."""
 
+import pytest
+
 from core.journal.events import WatchDelivered
 from core.kubernetes.client.delivery import NAMED_MAX, Delivery
 from core.lib.kube.objects import Key
 from tests.support.kubernetes.client.script import Happened, pod
+
+pytestmark = pytest.mark.quick
 
 
 def happened(revision: int) -> Happened:

@@ -8,6 +8,8 @@ from core.lib.kube.errors import Conflict, NotFound, Unavailable
 from core.lib.kube.requests import User
 from tests.support.kubernetes.client.script import Script, answered, context
 
+pytestmark = pytest.mark.quick
+
 MOMENT = "1970-01-01T00:00:{:09.6f}Z".format
 
 

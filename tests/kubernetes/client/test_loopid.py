@@ -4,6 +4,8 @@ import pytest
 
 from core.kubernetes.client.loopid import LoopId
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("loop", "target", "speaker", "text"),

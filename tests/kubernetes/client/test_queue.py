@@ -7,6 +7,8 @@ from hypothesis import strategies as st
 from core.kubernetes.client import Agenda, WorkQueue
 from core.kubernetes.client.workqueue import DelayedKey
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.fixture
 def queue() -> WorkQueue:

@@ -13,6 +13,8 @@ from core.lib.kube.objects import owner_reference
 from core.lib.kube.requests import User
 from tests.support.kubernetes.client.script import Script, by_node, context, pod
 
+pytestmark = pytest.mark.quick
+
 SET = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "web", "uid": "u1"}}
 
 

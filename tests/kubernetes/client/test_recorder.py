@@ -1,7 +1,11 @@
 """Events: what is said once is an Event, what is said again counts on it."""
 
+import pytest
+
 from core.kubernetes.client import Agenda, Recorder
 from core.lib.kube.requests import User
+
+pytestmark = pytest.mark.quick
 
 POD = {"kind": "Pod", "metadata": {"name": "web", "namespace": "shop", "uid": "u1", "resourceVersion": "5"}}
 

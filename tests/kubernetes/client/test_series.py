@@ -5,6 +5,8 @@ import pytest
 from core.kubernetes.client import Agenda, SeriesRecorder
 from core.lib.kube.requests import User
 
+pytestmark = pytest.mark.quick
+
 POD = {"kind": "Pod", "metadata": {"name": "web", "namespace": "shop", "uid": "u1", "resourceVersion": "5"}}
 
 

@@ -4,6 +4,8 @@ import pytest
 
 from core.kubernetes.cloud.provider import FIRST, LAST, NETWORK, ProviderError, allocate_address
 
+pytestmark = pytest.mark.quick
+
 POOL = [f"{NETWORK}.{number}" for number in range(FIRST, LAST + 1)]
 
 

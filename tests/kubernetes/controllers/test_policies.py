@@ -7,6 +7,8 @@ from hypothesis import strategies as st
 from core.kubernetes.controllers.batch.job.indexes import format_indexes, parse_indexes, pending_indexes
 from core.kubernetes.controllers.batch.job.policies import match_pod_failure_policy, match_success_policy
 
+pytestmark = pytest.mark.quick
+
 
 def ended(code, container="work", **condition):
     states = [{"name": container, "state": {"terminated": {"exitCode": code}}}]

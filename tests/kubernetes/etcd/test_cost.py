@@ -5,7 +5,7 @@ import pytest
 from tests.support.kubernetes.etcd.store import Store
 from tests.support.work import counting_calls
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 
 
 def test_a_batch_of_a_hundred_is_cheap(store: Store) -> None:

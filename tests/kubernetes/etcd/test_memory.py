@@ -6,6 +6,8 @@ import pytest
 
 from core.kubernetes.etcd.raft import HardState, Memory, Message, Raft, Role
 
+pytestmark = pytest.mark.quick
+
 IDS = (1, 2, 3)
 
 

@@ -4,6 +4,8 @@ import pytest
 
 from core.kubernetes.etcd.raft import ELECTION_TICKS, Configuration, Log, Message, Raft, Ready, Role, Run, Type
 
+pytestmark = pytest.mark.quick
+
 
 def member(*, runs: list[Run] | None = None, term: int = 1, commit: int = 0, size: int = 3) -> Raft:
     return Raft(1, range(1, size + 1), seed="paper", log=Log(runs or [], commit=commit), term=term)

@@ -11,7 +11,7 @@ from core.models import Cluster
 from core.models.refusals import FULL, READ_ONLY, NotWritable, RefusalLog, naming_refusals, refusal
 from core.models.turns import turn
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 
 
 def failed(sql: str, *before: str) -> OperationalError:

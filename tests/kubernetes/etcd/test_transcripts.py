@@ -6,6 +6,8 @@ import pytest
 
 from tests.support.kubernetes.etcd.transcripts import lessons, replay
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize("lesson", lessons(), ids=lambda path: path.stem)
 def test_the_lesson_is_true(lesson: Path, rewrite: bool) -> None:

@@ -7,6 +7,8 @@ from core.lib.kube.objects import Obj
 from core.lib.kube.pods import requests_of
 from tests.support.kubernetes.kubelet.admission import pod
 
+pytestmark = pytest.mark.quick
+
 ROOM = {"cpu": "4", "memory": "8Gi", "pods": "3"}
 
 

@@ -7,6 +7,8 @@ from core.kubernetes.runtime.stats import MIB, usage
 from tests.support.kubernetes.kubelet.containers import Worker
 from tests.support.kubernetes.kubelet.probe_targets import IDLE, ok, serving
 
+pytestmark = pytest.mark.quick
+
 ONCE = {"spec": {"restartPolicy": "Never"}}
 
 

@@ -4,6 +4,8 @@ import pytest
 
 from core.kubernetes.kubelet.backoff import go_duration, next_backoff, pull_delay, restart_delay, times
 
+pytestmark = pytest.mark.quick
+
 
 def test_back_off_doubles_to_five_minutes() -> None:
     steps, value = [], 0.0

@@ -5,7 +5,7 @@ import pytest
 from tests.support.linux.programs.node.shell import on_workstation
 from tests.support.world import World
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 
 
 def test_the_container_is_oom_killed_once():

@@ -7,6 +7,8 @@ from core.kubernetes.runtime.service_links import links_of, service_variables
 from core.linux.network.pod_files import hostname_of
 from tests.support.kubernetes.kubelet.admission import pod
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("text", "expanded"),

@@ -13,6 +13,8 @@ from tests.support.linux.kernel.node import Node
 from tests.support.linux.programs.node.shell import on_workstation
 from tests.support.world import World
 
+pytestmark = pytest.mark.quick
+
 
 class Follower:
     """Follows the log of an idle container, into which the test writes."""

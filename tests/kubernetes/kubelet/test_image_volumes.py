@@ -2,10 +2,14 @@
 
 import io
 
+import pytest
+
 from core.simulator.engine.history import forks
 from tests.support.kubernetes.kubelet.pods import container, make_pod
 from tests.support.linux.network.connections import sh
 from tests.support.world import World
+
+pytestmark = pytest.mark.quick
 
 
 def test_an_image_is_mounted_read_only_or_the_container_says_why_not(db):

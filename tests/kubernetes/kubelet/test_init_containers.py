@@ -11,6 +11,8 @@ from core.lib.kube.pods import host_ports
 from tests.support.kubernetes.kubelet.pods import make_pod
 from tests.support.world import World
 
+pytestmark = pytest.mark.quick
+
 SIDECAR = {"name": "s", "image": "nginx", "restartPolicy": "Always"}
 INIT = {"name": "i", "image": "busybox"}
 MEMORY = {"requests": {"memory": "1Gi"}}

@@ -1,9 +1,13 @@
 """Whoever opens a container sees all that its node has of it, and changes nothing."""
 
+import pytest
+
 from core.kubernetes.kubelet.inspection import Inspection, inspect
 from core.lib.kube.objects import Obj
 from tests.support.kubernetes.kubelet.pods import make_pod
 from tests.support.kubernetes.runtime.boxes import Box
+
+pytestmark = pytest.mark.quick
 
 LIMITS = {"requests": {"cpu": "100m", "memory": "64Mi"}, "limits": {"cpu": "200m", "memory": "128Mi"}}
 

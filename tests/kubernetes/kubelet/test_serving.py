@@ -5,6 +5,8 @@ import pytest
 from core.kubernetes.kubelet.serving import container_id
 from core.lib.kube.errors import BadRequest
 
+pytestmark = pytest.mark.quick
+
 HERE, BEFORE = "containerd://here", "containerd://before"
 
 

@@ -5,6 +5,8 @@ import pytest
 from core.kubernetes.kubelet.pod.sizes import size_of
 from core.lib.kube.pods import as_written, requests_of, resources_of
 
+pytestmark = pytest.mark.quick
+
 
 def container(cpu, memory="1Gi", **more):
     return {"name": "c", "resources": {"requests": {"cpu": cpu}, "limits": {"memory": memory}}, **more}

@@ -7,6 +7,8 @@ from core.linux.kernel.state import CATCH
 from tests.support.kubernetes.kubelet.containers import Worker
 from tests.support.kubernetes.kubelet.probe_targets import IDLE, ok, serving
 
+pytestmark = pytest.mark.quick
+
 PAUSE = "registry.k8s.io/pause:3.10"
 
 

@@ -4,6 +4,8 @@ from core.kubernetes.proxy.iptables import chain_name, count_rules, probability,
 from core.kubernetes.proxy.services import service_ports
 from tests.support.builders import make_service, make_slice
 
+pytestmark = pytest.mark.quick
+
 
 def rules(service, *slices, node="node-1"):
     (port,) = service_ports(service.obj(), [each.obj() for each in slices])

@@ -1,9 +1,13 @@
 """The rules of the historical userspace mode: they lead to kube-proxy's own ports, whatever the endpoints are."""
 
+import pytest
+
 from core.kubernetes.proxy.services import service_ports
 from core.kubernetes.proxy.userspace import proxy_ports, table_text
 from core.linux.network.dump import parse
 from tests.support.builders import make_service, make_slice
+
+pytestmark = pytest.mark.quick
 
 
 def ports(*names, **spec):

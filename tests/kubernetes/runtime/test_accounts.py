@@ -6,6 +6,8 @@ from core.kubernetes.runtime.accounts import user_of
 from core.kubernetes.runtime.images import resolve
 from core.kubernetes.runtime.records import User
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("image", "context", "user"),

@@ -8,6 +8,8 @@ from core.kubernetes.runtime.disk import Disk
 from core.kubernetes.runtime.images import resolve
 from core.kubernetes.runtime.records import StoredImage, StoredLayer
 
+pytestmark = pytest.mark.quick
+
 STORED_DEBIAN = "sha256:bc09166082e97166f488d83cfa27581ee5c3df2e3c6a58adbaea92667b3c0bdc"  # as 0.5.0 wrote it
 
 

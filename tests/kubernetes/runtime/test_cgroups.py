@@ -4,6 +4,8 @@ import pytest
 
 from core.kubernetes.runtime.cgroups import Limits, filesystem_path, oci_path
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("limits", "files"),

@@ -8,6 +8,8 @@ from core.kubernetes.runtime.cri import kill_pod
 from core.kubernetes.runtime.records import Container, State
 from tests.support.kubernetes.runtime.boxes import POD, Box, script_at
 
+pytestmark = pytest.mark.quick
+
 
 def end(container: Container) -> tuple[float | None, int | None, str]:
     """Seconds after the start of the box, exit code, reason."""

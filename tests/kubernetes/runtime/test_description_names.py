@@ -4,6 +4,8 @@ import pytest
 
 from core.kubernetes.runtime.descriptions.configmaps import check_description
 
+pytestmark = pytest.mark.quick
+
 
 def test_two_names_with_one_key_are_refused():
     with pytest.raises(ValueError, match='"my-app" and "my_app" share one description'):

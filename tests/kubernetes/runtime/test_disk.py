@@ -19,6 +19,8 @@ from core.kubernetes.runtime.records import (
 )
 from core.kubernetes.runtime.volume_mounts import VolumeMount
 
+pytestmark = pytest.mark.quick
+
 CONFIG = Config("nginx:1.27")
 FULL = Config(
     "busybox",

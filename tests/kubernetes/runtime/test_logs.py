@@ -5,6 +5,8 @@ import pytest
 from core.kubernetes.runtime.logs import NoSuchContainer, logs
 from tests.support.kubernetes.runtime.boxes import Box
 
+pytestmark = pytest.mark.quick
+
 TICKS = "while true; do echo tick; sleep 10; done"
 
 

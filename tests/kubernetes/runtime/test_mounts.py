@@ -7,6 +7,8 @@ from core.kubernetes.runtime.records import User
 from core.kubernetes.runtime.volume_mounts import DISK, EMPTY_DIR, HOST_PATH, NODE, VolumeMount, key_of
 from tests.support.linux.kernel.node import Node, run
 
+pytestmark = pytest.mark.quick
+
 SCRATCH = VolumeMount("/data", "data", EMPTY_DIR, key_of("uid-pod-0", "data"))
 
 

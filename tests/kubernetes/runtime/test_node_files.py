@@ -6,6 +6,8 @@ from core.kubernetes.runtime import Disk
 from core.kubernetes.runtime.node_files import NodeFiles
 from core.kubernetes.runtime.volumes import volumes_of
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.fixture
 def files() -> NodeFiles:

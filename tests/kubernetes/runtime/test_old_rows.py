@@ -3,8 +3,12 @@
 from importlib import import_module
 from typing import Any
 
+import pytest
+
 from core.kubernetes.runtime.records import Config, Pull, Sandbox, StoredImage, StoredLayer
 from core.simulator.engine.lifecycle.old_records import old_container
+
+pytestmark = pytest.mark.quick
 
 rewriting = import_module("core.migrations.0004_node_records")
 users = import_module("core.migrations.0006_runtime")

@@ -10,6 +10,8 @@ from tests.support.kubernetes.runtime.boxes import Box, script_at
 from tests.support.linux.kernel.node import Node
 from tests.support.linux.programs.servers.client import get
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("script", "millis"),

@@ -6,6 +6,8 @@ from core.kubernetes.runtime.descriptions.library import shipped_descriptions
 from core.kubernetes.runtime.descriptions.parser import parse
 from core.kubernetes.runtime.images import find_description, image_of
 
+pytestmark = pytest.mark.quick
+
 IMAGE = "registry.k8s.io/serve_hostname"
 
 

@@ -1,7 +1,11 @@
 """Which snapshot directories the containers of an image share."""
 
+import pytest
+
 from core.kubernetes.runtime.snapshots import chain_ids, mount_of
 from tests.support.kubernetes.runtime.boxes import Box
+
+pytestmark = pytest.mark.quick
 
 
 def test_images_on_one_base_share_its_chain() -> None:

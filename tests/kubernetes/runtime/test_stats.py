@@ -5,6 +5,8 @@ import pytest
 from core.kubernetes.runtime.stats import NOTHING, usage
 from tests.support.kubernetes.runtime.boxes import Box, script_at
 
+pytestmark = pytest.mark.quick
+
 MIB = 1 << 20
 
 

@@ -7,6 +7,8 @@ from core.kubernetes.scheduler.schedule_one import RECORDED_MAX, num_nodes_to_fi
 from tests.support.builders import make_node, make_pod
 from tests.support.kubernetes.scheduler.cluster import Cluster
 
+pytestmark = pytest.mark.quick
+
 HELPLESS = (
     "no new claims to deallocate, preemption: 0/{n} nodes are available: {n} Preemption is not helpful for scheduling."
 )

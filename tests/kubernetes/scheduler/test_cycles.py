@@ -10,6 +10,8 @@ from tests.support.builders import make_node, make_pod
 from tests.support.kubernetes.scheduler.cluster import Cluster
 from tests.support.scenarios import transcript
 
+pytestmark = pytest.mark.quick
+
 FILES = sorted((Path(__file__).parent / "cycles").glob("*.txt"))
 HOST = "kubernetes.io/hostname"
 

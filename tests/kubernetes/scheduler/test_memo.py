@@ -10,6 +10,8 @@ from core.lib.kube.wellknown import ZONE
 from tests.support.builders import make_node, make_pod
 from tests.support.kubernetes.scheduler.cluster import Cluster
 
+pytestmark = pytest.mark.quick
+
 
 def random_node(rng):
     node = make_node(f"node-{rng.randint(1, 6)}").label(ZONE, rng.choice("abc")).obj()

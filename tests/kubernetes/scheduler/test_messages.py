@@ -1,6 +1,10 @@
 """The message of an unschedulable Pod."""
 
+import pytest
+
 from core.kubernetes.scheduler.messages import fit_error
+
+pytestmark = pytest.mark.quick
 
 
 def test_reasons_are_sorted_as_text() -> None:

@@ -5,6 +5,8 @@ import pytest
 from tests.support.builders import make_node, make_pod
 from tests.support.kubernetes.scheduler.cluster import Cluster
 
+pytestmark = pytest.mark.quick
+
 
 def budget(allowed, **labels):
     return {

@@ -9,6 +9,8 @@ from core.kubernetes.scheduler.queue import SchedulingQueue, SubQueue
 from tests.support.builders import make_node, make_pod
 from tests.support.kubernetes.scheduler.cluster import Cluster
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.fixture
 def queue():

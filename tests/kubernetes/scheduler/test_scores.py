@@ -6,6 +6,8 @@ from core.kubernetes.scheduler.plugins.imagelocality import MB
 from tests.support.builders import make_node, make_pod
 from tests.support.kubernetes.scheduler.cluster import Cluster
 
+pytestmark = pytest.mark.quick
+
 HOST, ZONE = "kubernetes.io/hostname", "topology.kubernetes.io/zone"
 
 

@@ -2,7 +2,11 @@
 
 from types import SimpleNamespace
 
+import pytest
+
 from core.kubernetes.scheduler.default_selector import REMEMBERED_MAX, DefaultSelector
+
+pytestmark = pytest.mark.quick
 
 
 def test_cache_is_bounded_when_every_pod_has_a_new_owner():

@@ -1,6 +1,10 @@
 """The texts of an Invalid answer."""
 
+import pytest
+
 from core.lib.apimachinery.causes import duplicate, invalid, invalid_value, not_supported, required
+
+pytestmark = pytest.mark.quick
 
 
 def test_invalid_lists_every_cause_once() -> None:

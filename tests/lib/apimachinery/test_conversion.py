@@ -10,6 +10,8 @@ from core.lib.kube.errors import success
 from core.lib.kube.requests import Request
 from core.lib.kube.resources import REGISTRY, TABLE
 
+pytestmark = pytest.mark.quick
+
 VIEW = REGISTRY["events.events.k8s.io"]
 STORED = {
     "apiVersion": "v1",

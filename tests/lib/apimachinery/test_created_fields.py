@@ -11,6 +11,8 @@ from core.lib.kube.definitions import definition_of, resolve, type_of
 from core.lib.kube.objects import clone
 from core.lib.kube.resources import REGISTRY
 
+pytestmark = pytest.mark.quick
+
 NOW = "2026-01-01T00:00:00Z"
 SCALARS = {"integer": [0, 1, 2], "boolean": [True, False]}
 

@@ -7,6 +7,8 @@ from core.lib.kube.errors import BadRequest, Invalid
 from core.lib.kube.podlogs import LogOptions
 from core.lib.kube.times import parse_timestamp
 
+pytestmark = pytest.mark.quick
+
 NOW = 1_767_225_600.0
 
 

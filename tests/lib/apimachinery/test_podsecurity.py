@@ -5,6 +5,8 @@ import pytest
 from core.lib.apimachinery.podsecurity.labels import PREFIX, Level, policy_of
 from core.lib.apimachinery.podsecurity.standards import describe, violations
 
+pytestmark = pytest.mark.quick
+
 UNCONFINED = {"type": "Unconfined"}
 UNSAFE = {
     "metadata": {"annotations": {"container.apparmor.security.beta.kubernetes.io/a": "unconfined"}},

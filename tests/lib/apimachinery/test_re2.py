@@ -7,6 +7,8 @@ import pytest
 
 from core.lib.apimachinery import re2, steps
 
+pytestmark = pytest.mark.quick
+
 TEXTS = ["".join(letters) for length in range(5) for letters in product("aB -", repeat=length)]
 
 

@@ -10,6 +10,8 @@ from core.lib.apimachinery.serverconfig.decoding import ConfigError
 from core.lib.kube.requests import User
 from core.lib.kube.resources import REGISTRY
 
+pytestmark = pytest.mark.quick
+
 KEY = "{aescbc: {keys: [{name: a, secret: AAAAAAAAAAAAAAAAAAAAAA==}]}}"
 POD_LOG = Attributes("get", "", "pods", "log", "shop", "web")
 

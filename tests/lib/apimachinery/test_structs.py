@@ -7,6 +7,8 @@ from core.lib.apimachinery.structs import completed
 from core.lib.kube.definitions import definitions
 from core.lib.kube.resources import REGISTRY
 
+pytestmark = pytest.mark.quick
+
 NODE_INFO = dict.fromkeys(
     (
         *("machineID", "systemUUID", "bootID", "kernelVersion", "osImage", "containerRuntimeVersion"),

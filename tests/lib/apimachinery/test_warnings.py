@@ -4,6 +4,8 @@ import pytest
 
 from core.lib.apimachinery.warnings import warnings_for
 
+pytestmark = pytest.mark.quick
+
 REQUIRED, PREFERRED = (
     "requiredDuringSchedulingIgnoredDuringExecution",
     "preferredDuringSchedulingIgnoredDuringExecution",

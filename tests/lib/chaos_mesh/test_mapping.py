@@ -17,6 +17,8 @@ from core.lib.chaos_mesh.warnings import warnings_for
 from core.simulator.faults.experiments.parsing import InvalidExperiment, parse
 from tests.support.lib.chaos_mesh.objects import delay, experiment, network, pods_of, schedule, stress
 
+pytestmark = pytest.mark.quick
+
 NODES = [{"metadata": {"name": f"n{number}", "labels": {"zone": zone}}} for number, zone in enumerate("ab")]
 PODS = [
     {

@@ -12,6 +12,8 @@ from core.lib.confidential.attempts import attempted_in_text
 from core.lib.confidential.commands import log_filter, masked_command
 from core.lib.confidential.texts import EXPANSION_MAX, expanded
 
+pytestmark = pytest.mark.quick
+
 CREATE_SECRET = "kubectl create secret generic db --from-literal=word=Tr0ub4dor"
 CREATE_CONFIG_MAP = "kubectl create configmap web \\\n  --from-literal=greeting=welcome-back"
 SECRET_GENERATOR = "secretGenerator:\n- name: db\n  literals:\n  - WORD=Tr0ub4dor\n"

@@ -19,6 +19,8 @@ from core.web.dashboard.inspect.panel_terms import PANEL_TERMS
 from core.web.dashboard.inspect.registry import PANELS
 from tests.support.world import World
 
+pytestmark = pytest.mark.quick
+
 STEP = "---\nkind: explain\ntitle: Read\n---\n"
 
 

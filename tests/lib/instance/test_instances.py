@@ -11,6 +11,8 @@ from cluster_viz import standalone
 from core.lib.instance import instances
 from core.lib.instance.environment import DATABASE
 
+pytestmark = pytest.mark.quick
+
 Start = Callable[..., Path]
 
 

@@ -1,6 +1,10 @@
 """Conditions: since when something is so."""
 
+import pytest
+
 from core.lib.kube.conditions import new_condition, with_condition, without_condition
+
+pytestmark = pytest.mark.quick
 
 
 def test_condition_keeps_its_time_until_the_status_changes() -> None:

@@ -1,7 +1,11 @@
 """Claims about how the schema is kept."""
 
+import pytest
+
 from core.lib.kube.definitions import definition_of, definitions, one_by_one, read_definitions
 from core.lib.kube.resources import TABLE
+
+pytestmark = pytest.mark.quick
 
 
 def test_definitions_read_one_by_one_are_those_of_the_file() -> None:

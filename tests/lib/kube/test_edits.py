@@ -4,6 +4,8 @@ import pytest
 
 from core.lib.kube.edits import reverted, single_edits
 
+pytestmark = pytest.mark.quick
+
 A, B, C = ({"name": name} for name in "abc")
 
 

@@ -4,6 +4,8 @@ import pytest
 
 from core.lib.kube import errors
 
+pytestmark = pytest.mark.quick
+
 WEB = {"name": "web", "group": "apps", "kind": "deployments"}
 
 

@@ -4,6 +4,8 @@ import pytest
 
 from core.lib.kube.events import about, first_seen, happened_at, last_seen, times_seen
 
+pytestmark = pytest.mark.quick
+
 FIRST, AGAIN, LAST = "2026-01-01T00:00:00Z", "2026-01-01T00:10:00Z", "2026-01-01T00:20:00.500000Z"
 START = 1_767_225_600.0
 

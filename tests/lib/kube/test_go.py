@@ -8,6 +8,8 @@ from core.lib.kube.go.flags import FlagError, FlagSet, Syntax, declare
 from core.linux.programs.control_plane import flags as control_plane
 from core.linux.programs.servers.golang import seconds_of
 
+pytestmark = pytest.mark.quick
+
 FLAGS = declare("all/a quiet/q num/n=INT out/o=TEXT wait=DURATION hosts=STRINGS")
 FLAG, PFLAG, CLI = Syntax.FLAG, Syntax.PFLAG, Syntax.CLI
 

@@ -3,8 +3,12 @@
 from random import Random
 from uuid import UUID
 
+import pytest
+
 from core.lib.apimachinery import formats
 from core.lib.kube.names import ALPHABET, fnv32a, generated, safe_encode, template_hash, uid
+
+pytestmark = pytest.mark.quick
 
 
 def test_hash_is_fnv_1a() -> None:

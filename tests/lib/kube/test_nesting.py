@@ -6,6 +6,8 @@ from core.lib.apimachinery.patches import json as json_patch
 from core.lib.kube import nesting
 from core.lib.kube.errors import BadRequest
 
+pytestmark = pytest.mark.quick
+
 
 def nested(levels):
     value = "leaf"

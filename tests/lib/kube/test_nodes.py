@@ -4,6 +4,8 @@ import pytest
 
 from core.lib.kube.nodes import pressures, status_of
 
+pytestmark = pytest.mark.quick
+
 
 def node(*conditions: tuple[str, str], **spec: object) -> dict:
     return {"spec": spec, "status": {"conditions": [{"type": kind, "status": status} for kind, status in conditions]}}

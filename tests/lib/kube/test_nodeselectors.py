@@ -4,6 +4,8 @@ import pytest
 
 from core.lib.kube.nodeselectors import is_wanted_node, node_terms, preferred_node_terms
 
+pytestmark = pytest.mark.quick
+
 NODE = {"metadata": {"name": "node-1", "labels": {"zone": "a", "cores": "8"}}}
 IN_A = {"matchExpressions": [{"key": "zone", "operator": "In", "values": ["a"]}]}
 IN_B = {"matchExpressions": [{"key": "zone", "operator": "In", "values": ["b"]}]}

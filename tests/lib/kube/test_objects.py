@@ -16,6 +16,8 @@ from core.lib.kube.objects import (
     take_over,
 )
 
+pytestmark = pytest.mark.quick
+
 OWNER = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "web", "uid": "u1"}}
 
 

@@ -7,6 +7,8 @@ import pytest
 
 from core.lib.kube import pods
 
+pytestmark = pytest.mark.quick
+
 
 def container(
     requests: dict[str, str] | None = None, limits: dict[str, str] | None = None, **more: Any

@@ -7,6 +7,8 @@ import pytest
 from core.lib.kube.quota import counted_by, in_scope, total, usage
 from core.lib.kube.resources import REGISTRY
 
+pytestmark = pytest.mark.quick
+
 PODS = REGISTRY["pods"]
 
 

@@ -5,6 +5,8 @@ import pytest
 from core.lib.kube.rates import parse_rate, rate_at
 from core.lib.kube.users import USERS, users_of, users_warnings
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("text", "rates"), [("7", [7, 7, 7]), ("0-120/2m", [0, 70, 120]), ("50/1m,800/30s,0", [50, 800, 0])]

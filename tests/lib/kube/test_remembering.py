@@ -11,6 +11,8 @@ from core.lib.apimachinery.validation.pods import resources
 from core.lib.kube import cron, names, nodeselectors, quantities, times
 from core.lib.kube.remembering import remembered
 
+pytestmark = pytest.mark.quick
+
 LONG = "a" * 100_000
 HUGE = f'{{"matchLabels":{{"app":"{LONG}"}}}}'.encode()
 

@@ -4,6 +4,8 @@ import pytest
 
 from core.lib.kube.requests import ADMIN, PatchType, Request, component, node_user, service_account
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("user", "name", "groups"),

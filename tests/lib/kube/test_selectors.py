@@ -4,6 +4,8 @@ import pytest
 
 from core.lib.kube.selectors import COMPARING, matches, requirement, set_selector
 
+pytestmark = pytest.mark.quick
+
 LABELS = {"app": "web", "tier": "front"}
 
 

@@ -4,6 +4,8 @@ import pytest
 
 from core.lib.kube.taints import first_untolerated, tolerates
 
+pytestmark = pytest.mark.quick
+
 TAINT = {"key": "gpu", "value": "yes", "effect": "NoSchedule"}
 
 

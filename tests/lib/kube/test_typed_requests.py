@@ -4,6 +4,8 @@ import pytest
 
 from core.lib.kube.typed_requests import ENCODED_MAX, TypedRequest
 
+pytestmark = pytest.mark.quick
+
 WEB = TypedRequest("web", 80)
 
 

@@ -10,6 +10,8 @@ from core.lib.kube.errors import NotFound, StaleState
 from core.lib.kube.steps import TooComplex
 from core.models import Cluster
 
+pytestmark = pytest.mark.quick
+
 PODS = [{"kind": "Pod", "metadata": {"namespace": "default", "name": name}} for name in ("a", "odd", "c")]
 
 

@@ -5,6 +5,8 @@ import pytest
 from core.lib.kube.volumematching import best_match, mismatch
 from tests.support.volumes import make_claim, make_volume
 
+pytestmark = pytest.mark.quick
+
 
 def free(*arguments, **more):
     return make_volume(*arguments, **more) | {"status": {"phase": "Available"}}

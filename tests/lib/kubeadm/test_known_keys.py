@@ -1,8 +1,11 @@
 """A key from a real generator does not count as one of the simulated openssl's."""
 
+import pytest
 from cryptography.hazmat.primitives.asymmetric import ec, ed25519, rsa
 
 from core.lib.kubeadm.known_keys import is_known
+
+pytestmark = pytest.mark.quick
 
 
 def test_random_keys_are_not_known():

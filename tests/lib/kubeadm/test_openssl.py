@@ -8,6 +8,8 @@ from core.lib.kubeadm.config import ClusterConfig, Machine
 from tests.support.linux.programs.node.shell import on_node
 from tests.support.world import START, World
 
+pytestmark = pytest.mark.quick
+
 MACHINE = Machine("control-plane-1", "172.19.0.11")
 FILES = files.control_plane_files(ClusterConfig(1, START), MACHINE, [MACHINE])
 TRANSCRIPT = {

@@ -6,6 +6,8 @@ from core.kubernetes.apiserver.access.clientcertificates import cluster_of
 from core.lib.kubeadm import certificates, files, kubeconfig, paths, pki, skew, versions
 from core.lib.kubeadm.config import ClusterConfig, Machine
 
+pytestmark = pytest.mark.quick
+
 NOW = 1_767_225_600.0  # 2026-01-01
 MACHINE = Machine("control-plane-1", "172.19.0.11")
 FILES = files.control_plane_files(ClusterConfig(1, NOW), MACHINE, [MACHINE])

@@ -9,6 +9,8 @@ from django.test import RequestFactory
 from core.lib.language import language
 from core.web.common.languages import interpreter
 
+pytestmark = pytest.mark.quick
+
 COOKIE = settings.LANGUAGE_COOKIE_NAME
 BOTH = '{{ "stopped"|term }} {% translate "stopped" %}'  # by our code, and by Django's
 SAID = {"en": "stopped stopped", "de": "gestoppt gestoppt"}

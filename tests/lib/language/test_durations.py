@@ -4,6 +4,8 @@ import pytest
 
 from core.lib.language.durations import duration
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("seconds", "text"),

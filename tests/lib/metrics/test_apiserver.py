@@ -5,6 +5,8 @@ import pytest
 from tests.support.lib.metrics.pages import scrape
 from tests.support.world import World
 
+pytestmark = pytest.mark.quick
+
 ROLES = "/apis/rbac.authorization.k8s.io/v1/namespaces/default/roles"
 ROLE = {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "Role", "metadata": {"name": "a"}}
 

@@ -7,6 +7,8 @@ from core.linux.kernel.errors import Signal
 from core.linux.kernel.terminal import LINE_MAX, Terminal
 from tests.support.linux.kernel.node import Node
 
+pytestmark = pytest.mark.quick
+
 UP, DOWN, RIGHT, LEFT = (f"\x1b[{key}" for key in "ABCD")
 
 

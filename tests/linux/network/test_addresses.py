@@ -2,6 +2,8 @@ import pytest
 
 from core.linux.network.addresses import Exhausted, allocate, gateway
 
+pytestmark = pytest.mark.quick
+
 
 def test_gateway_is_the_first_address():
     assert gateway("10.244.3.0/24") == "10.244.3.1"

@@ -1,8 +1,12 @@
 """The rules for an address as a tree, each way as wide as it is likely."""
 
+import pytest
+
 from core.linux.network.chains import Way, ways
 from core.linux.network.dump import parse
 from core.linux.network.rules import Table
+
+pytestmark = pytest.mark.quick
 
 RULES = """*nat
 :KUBE-SERVICES - [0:0]

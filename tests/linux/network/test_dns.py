@@ -7,6 +7,8 @@ from core.linux.programs.dns_messages import NOERROR, NXDOMAIN, SERVFAIL, decode
 from core.linux.programs.resolver import Config
 from tests.support.builders import make_pod, make_service, make_slice
 
+pytestmark = pytest.mark.quick
+
 SHOP = "shop.svc.cluster.local"
 
 

@@ -7,6 +7,8 @@ from core.linux.network.objects import ListedObjects
 from core.linux.programs.http import Request
 from tests.support.linux.network.ingresses import backend, ingress
 
+pytestmark = pytest.mark.quick
+
 
 def choose(ingresses, host, target, classes=(), is_tls=False):
     lists = {INGRESSES: ingresses, INGRESS_CLASSES: classes}

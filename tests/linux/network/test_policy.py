@@ -4,6 +4,8 @@ from core.linux.network.objects import POLICIES, ListedObjects
 from core.linux.network.policy import EGRESS, INGRESS, Decision, Peer, decide
 from tests.support.builders import make_pod
 
+pytestmark = pytest.mark.quick
+
 WEB = Peer("10.244.1.2", make_pod("web").label("app", "web").port(8080, name="http").obj())
 FRIEND = Peer("10.244.2.2", make_pod("friend").label("role", "friend").obj())
 STRANGER = Peer("10.244.2.3", make_pod("stranger").obj())

@@ -5,6 +5,8 @@ import pytest
 from core.linux.network.dump import BadRule, parse, parse_rule
 from core.linux.network.rules import Kernel, Packet, evaluate
 
+pytestmark = pytest.mark.quick
+
 KERNEL = Kernel(frozenset({"192.0.2.1"}), random.Random(1))
 PACKET = Packet("10.244.1.9", "10.96.0.10", "tcp", 40000, 80)
 

@@ -12,6 +12,8 @@ from core.linux.network.rules import Packet
 from core.linux.network.topology import Network, Node, Pod, Portal, WalkResult
 from tests.support.builders import make_service, make_slice
 
+pytestmark = pytest.mark.quick
+
 VIP, CLIENT = "10.96.0.10", "10.244.1.9"
 PODS = {"client": CLIENT, "web-1": "10.244.1.2", "web-2": "10.244.2.2", "web-3": "10.244.2.3"}
 ENDPOINTS = ("10.244.1.2:8080", "10.244.2.2:8080", "10.244.2.3:8080")

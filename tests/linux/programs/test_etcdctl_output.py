@@ -5,6 +5,8 @@ import pytest
 from core.lib.kube.etcd import cluster_id, member_id
 from core.linux.programs.etcdctl.output import human_bytes, table
 
+pytestmark = pytest.mark.quick
+
 
 def test_ids_are_those_of_etcd():
     members = [member_id(f"http://127.0.0.1:4380{number}") for number in (1, 2, 3)]

@@ -7,6 +7,8 @@ from tests.support.linux.programs.control_plane.static_pods import run
 from tests.support.linux.programs.node.etcd import etcd_world
 from tests.support.terminal.workstation.learner import learner_at
 
+pytestmark = pytest.mark.quick
+
 ERRORS = {
     "kubeadm reset --froce": "unknown flag: --froce",
     "crictl ps --quite": "flag provided but not defined: -quite",

@@ -9,7 +9,7 @@ from core.journal import on_commit
 from core.models import Cluster, ClusterObject
 from core.simulator.engine.creation import clusters
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 
 
 def visible_objects():

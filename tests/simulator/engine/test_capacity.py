@@ -6,6 +6,8 @@ from core.models import Cluster
 from core.simulator.engine import capacity
 from core.simulator.engine.capacity import Episode, Sample
 
+pytestmark = pytest.mark.quick
+
 START = 1_000_000.0
 CALM, STRAINED = Sample(40, 0), Sample(40, 40)
 

@@ -36,7 +36,7 @@ from core.simulator.engine.loop.host import Host
 from tests.support.builders import make_pod
 from tests.support.world import World
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 
 COPIES_GET_THEIR_OWN = (
     OtherCluster,

@@ -5,6 +5,8 @@ import pytest
 from core.lib.kubeadm import documents
 from core.simulator.engine.nodes.controllers_flag import disables, with_controller
 
+pytestmark = pytest.mark.quick
+
 HEAD = "spec:\n  containers:\n  - command:\n    - kube-controller-manager\n"
 
 

@@ -9,7 +9,7 @@ from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
 from tests.support.world import World
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 
 ROLE = ("clusterroles.rbac.authorization.k8s.io", "", "system:controller:route-controller")
 

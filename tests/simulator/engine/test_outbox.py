@@ -2,9 +2,13 @@
 
 import logging
 
+import pytest
+
 from core.lib.kube.errors import AlreadyExists, ApiError, StoreTimeout
 from core.lib.kube.requests import Request, User
 from core.simulator.engine.loop.outbox import LARGE_BATCH, WAITING_MAX, WITH_LARGE_BATCH, WITH_SMALL_BATCH, Outbox
+
+pytestmark = pytest.mark.quick
 
 EVENT = Request("create", "events", "default", user=User("system:kube-scheduler"))
 

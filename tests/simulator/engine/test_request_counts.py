@@ -14,6 +14,8 @@ from core.simulator.engine.history.rewind import rewound
 from core.simulator.engine.nodes.request_counts import PATHS_MAX, RequestCounts
 from tests.support.world import World
 
+pytestmark = pytest.mark.quick
+
 
 def exchange(time: float, outcome: str = "answered", status: int = 200, seconds: float = 0.002, **more) -> Exchange:
     return Exchange(time, "default/client", "default/web-1", "default/web", outcome, status, seconds, 1)._replace(

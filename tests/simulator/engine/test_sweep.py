@@ -5,6 +5,8 @@ import pytest
 from core.models import RoleState
 from core.simulator.processes.tasks import is_overdue
 
+pytestmark = pytest.mark.quick
+
 WALL, NOW = 1000.0, 5000.0
 
 

@@ -7,6 +7,8 @@ import pytest
 
 from core.simulator.engine.tar_archives import tar_members
 
+pytestmark = pytest.mark.quick
+
 END = bytes(1024)
 
 

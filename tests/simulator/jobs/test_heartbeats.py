@@ -10,6 +10,8 @@ from django.core.management import CommandError, call_command
 from core.simulator.jobs import child, client, launcher
 from core.simulator.jobs.protocol import TIMEOUT, JobStalled, Reply
 
+pytestmark = pytest.mark.quick
+
 
 def results(monkeypatch, interval):
     clock = SimpleNamespace(now=0)

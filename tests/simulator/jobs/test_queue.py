@@ -7,6 +7,8 @@ from core.simulator.jobs.kinds import KINDS
 from core.simulator.jobs.protocol import LOCAL, JobRefused, Request, Requester
 from core.simulator.jobs.queue import BURST, QUEUE_MAX, REQUESTER_MAX, Job, JobQueue
 
+pytestmark = pytest.mark.quick
+
 ADA, BOB = Requester("student 1", True), Requester("student 2", True)
 
 

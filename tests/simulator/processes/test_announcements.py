@@ -12,6 +12,8 @@ from core.simulator.processes import announcements
 from core.simulator.processes.announcements import GROUP, LAYER, from_message, listen_on_this_loop, to_message
 from core.simulator.processes.wakeups import Wakeups
 
+pytestmark = pytest.mark.quick
+
 SAID = Announcement(7, 12, 34, frozenset({"pods", "nodes"}), topology=True)
 
 

@@ -17,6 +17,8 @@ from tests.support.machine import eventually
 from tests.support.scaleout import redis_server
 from tests.support.simulator.processes.wakeups import answers
 
+pytestmark = pytest.mark.quick
+
 
 def tls_options(url):
     with Celery(broker=url, set_as_current=False, fixups=[]) as app:

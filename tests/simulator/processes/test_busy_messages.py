@@ -12,6 +12,8 @@ from core.simulator.processes import load_monitor
 from core.terminal.kubectl.cli.invocation import Failed
 from core.terminal.kubectl.cli.running import within
 
+pytestmark = pytest.mark.quick
+
 
 def test_a_locked_database_is_a_busy_server(tmp_path):
     with (

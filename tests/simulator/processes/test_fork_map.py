@@ -3,6 +3,10 @@
 import subprocess
 import sys
 
+import pytest
+
+pytestmark = pytest.mark.quick
+
 SCRIPT = """
 import os, signal
 from core.simulator.jobs.fork_map import fork_map

@@ -3,7 +3,11 @@
 import resource
 from concurrent.futures import ThreadPoolExecutor
 
+import pytest
+
 from core.lib.instance.frame_stack import call_with_reserve
+
+pytestmark = pytest.mark.quick
 
 DEPTH, ROUNDS = 600, 1000
 SCOPE = getattr(resource, "RUSAGE_THREAD", resource.RUSAGE_SELF)  # only Linux counts by thread

@@ -2,10 +2,14 @@
 
 from unittest.mock import Mock
 
+import pytest
+
 from core.journal import announce_end
 from core.simulator.processes import tasks
 from core.simulator.processes.publisher import Publisher
 from core.simulator.processes.wakeups import line
+
+pytestmark = pytest.mark.quick
 
 
 def test_commits_of_the_test_process_are_not_published(monkeypatch):

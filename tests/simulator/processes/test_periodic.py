@@ -17,6 +17,8 @@ from core.simulator.processes.shared_state import CLAIM_SECONDS
 from core.teaching.exams import ending
 from tests.support.machine import eventually
 
+pytestmark = pytest.mark.quick
+
 OFTEN, NEVER = 0.001, 3600
 
 

@@ -3,7 +3,11 @@
 import time
 from types import SimpleNamespace
 
+import pytest
+
 from core.analysis.incidents.predictions import prediction_client, prediction_requests
+
+pytestmark = pytest.mark.quick
 
 
 def test_an_estimate_is_stored_at_once_and_survives_a_cancelled_extension(monkeypatch):

@@ -3,7 +3,11 @@
 import subprocess
 import sys
 
+import pytest
+
 from tests.support.machine import ROOT
+
+pytestmark = pytest.mark.quick
 
 SCRIPT = """
 import atexit

@@ -7,6 +7,8 @@ import pytest
 
 from tests.support.machine import ROOT
 
+pytestmark = pytest.mark.quick
+
 SCRIPT = """
 import os, pathlib, sys
 from core.simulator.processes import priority

@@ -2,8 +2,12 @@
 
 import threading
 
+import pytest
+
 from core.journal import Announcement
 from core.simulator.processes.publisher import Publisher, merged
+
+pytestmark = pytest.mark.quick
 
 
 def said(cluster: int, revision: int, *resources: str, topology: bool = False) -> Announcement:

@@ -6,6 +6,7 @@ import tempfile
 from pathlib import Path
 from urllib.parse import urlsplit
 
+import pytest
 from channels_redis.pubsub import RedisPubSubChannelLayer
 from kombu import Connection
 
@@ -13,6 +14,8 @@ from core.lib.instance.broker import broker_url
 from core.simulator.processes.announcements import GROUP, LAYER
 from tests.support.machine import ROOT, eventually
 from tests.support.scaleout import is_listening, redis_server
+
+pytestmark = pytest.mark.quick
 
 
 async def test_only_the_machines_of_one_instance_hear_each_other(monkeypatch, tmp_path):

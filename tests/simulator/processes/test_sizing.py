@@ -9,6 +9,8 @@ import pytest
 from core.simulator.processes import sizing, supervisor
 from core.simulator.processes.sizing import size_for
 
+pytestmark = pytest.mark.quick
+
 GIB = 1 << 30
 
 

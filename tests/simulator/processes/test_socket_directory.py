@@ -9,6 +9,8 @@ import pytest
 from core.lib.instance import environment, sockets
 from core.simulator.processes import redis_server
 
+pytestmark = pytest.mark.quick
+
 
 def test_a_long_data_folder_gets_a_short_socket_that_commands_find(tmp_path, monkeypatch):
     monkeypatch.delenv("REDIS_URL", raising=False)

@@ -3,7 +3,11 @@
 import threading
 from queue import Queue
 
+import pytest
+
 from core.simulator.processes.timers import Timers
+
+pytestmark = pytest.mark.quick
 
 
 class Recorder:

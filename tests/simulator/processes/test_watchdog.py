@@ -4,7 +4,11 @@ import signal
 import subprocess
 import sys
 
+import pytest
+
 from tests.support.machine import ROOT
+
+pytestmark = pytest.mark.quick
 
 SCRIPT = """
 import re, time

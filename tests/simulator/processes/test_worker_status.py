@@ -12,6 +12,8 @@ from core.simulator.processes.role_states import owner
 from core.simulator.processes.worker_status import Assignment, assignment_of, assignments, is_running, owner_of
 from tests.support.world import World
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("text", "found"),

@@ -4,6 +4,8 @@ import pytest
 
 from tools.docs import cli
 
+pytestmark = pytest.mark.quick
+
 
 def test_reference_lists_actions_and_their_arguments():
     reference = cli.as_reference()

@@ -11,6 +11,8 @@ from bench.budgets import BUDGETS, LAST_RELEASE_BUDGETS, RATIO_ONLY, budgets_for
 from bench.rounds import print_with_budgets
 from core.lib.releases import RELEASES
 
+pytestmark = pytest.mark.quick
+
 
 def test_make_bench_stores_all_figures_and_then_names_the_missed_ones(monkeypatch, tmp_path):
     figures = {"fps": 29, "wake_s": 1, "rss_mib": 451, "mib_per_node": 5}
@@ -44,7 +46,6 @@ def test_make_bench_release_fails_if_this_tree_is_slower_than_the_last_release(m
     assert compared == [RELEASES[-2].commit]
 
 
-@pytest.mark.quick
 def test_a_figure_without_a_fixed_budget_has_one_relative_to_the_last_release():
     assert budgets_for(40) == BUDGETS
     unbounded = {name for name, budget in budgets_for(100).items() if budget == RATIO_ONLY}

@@ -1,6 +1,10 @@
 """The benchmarks' alternating rounds."""
 
+import pytest
+
 from bench.rounds import alternate, ratios
+
+pytestmark = pytest.mark.quick
 
 
 def test_sides_take_turns_and_ratios_compare_medians():

@@ -8,6 +8,8 @@ from packaging.utils import canonicalize_name
 
 from tests.support.machine import ROOT
 
+pytestmark = pytest.mark.quick
+
 
 def read(name):
     lines = (ROOT / name).read_text().splitlines()

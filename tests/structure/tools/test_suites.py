@@ -59,13 +59,15 @@ def test_only_test_files_set_the_marker_quick():
 
 
 def packages_of(paths):
-    return {"/".join(path.relative_to(TESTS).parent.parts[:2]) for path in paths}
+    """Return the first two folders of each path. The folders of `e2e` are not packages of `core`, and count as one."""
+    folders = (path.relative_to(TESTS).parent.parts for path in paths)
+    return {"e2e" if parts[:1] == ("e2e",) else "/".join(parts[:2]) for parts in folders}
 
 
 def test_every_package_has_a_quick_test():
     files = [path for path in SOURCES if fnmatchcase(path.name, "test_*.py")]
     quick = [path for path in files if "mark.quick" in SOURCES[path]]
-    assert packages_of(files) - packages_of(quick) == {"lint", "e2e/tutorials"}
+    assert packages_of(files) - packages_of(quick) == {"lint"}  # its tests need Node.js
 
 
 def test_a_sweep_gives_its_other_cases_to_the_soak():

@@ -13,6 +13,8 @@ from tests.support.machine import ROOT
 from tests.support.tools import suites, workers
 from tests.support.tools.workers import GIB
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.fixture
 def machine_with(monkeypatch):

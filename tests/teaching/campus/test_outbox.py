@@ -6,6 +6,8 @@ from core.models import Assignment, Identity, IdentityProvider, OutgoingScore
 from core.teaching.campus import outbox
 from tests.support.teaching.classroom.assignments import Assigned
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.django_db(transaction=True)
 def test_an_idle_class_is_read_only_at_a_resync(monkeypatch, wall_clock):

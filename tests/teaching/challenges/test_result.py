@@ -9,6 +9,8 @@ from core.teaching.challenges.deviations import Deviations
 from core.teaching.challenges.result import result_of
 from core.teaching.challenges.scenario import resolve
 
+pytestmark = pytest.mark.quick
+
 SECONDS = 60
 
 

@@ -13,7 +13,7 @@ from core.teaching.classes.console.console_rows import render_rows
 from core.teaching.exercise_format.loading.registry import lab_named
 from tests.support.teaching.classroom.students import seat
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.quick, pytest.mark.django_db]
 
 
 @pytest.fixture

@@ -12,6 +12,8 @@ from core.teaching.classes.grading.gradebook_csv import DIALECTS
 from core.teaching.classes.grading.grades import Status, Work, adjusted, grade_of
 from core.web.common.errors import BadRequest
 
+pytestmark = pytest.mark.quick
+
 BERLIN, DUE = "Europe/Berlin", 6000.0
 
 

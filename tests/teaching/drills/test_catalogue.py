@@ -1,9 +1,13 @@
 """What holds for every built-in drill without running it."""
 
+import pytest
+
 from core.teaching.drills.drill_lab import DrillLab
 from core.teaching.drills.proofs import omissions
 from core.teaching.exercise_format.loading.registry import drill_catalog, lab_catalog, lab_named
 from tests.support.teaching.labs.drills.proving import FOLDERS
+
+pytestmark = pytest.mark.quick
 
 
 def test_every_drill_is_listed_translated_and_not_among_the_labs():

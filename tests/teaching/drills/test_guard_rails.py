@@ -10,6 +10,8 @@ from core.lib.kube.users import USERS
 from core.teaching.drills.baseline import regressions, settings_of
 from core.teaching.drills.guard_rails import GuardRails, sentence
 
+pytestmark = pytest.mark.quick
+
 OPENED = 1_767_225_600.0
 CONTAINER = {
     "name": "web",

@@ -11,6 +11,8 @@ from core.teaching.drills.access.snapshot import AccessState
 from core.teaching.parsing.fields import BadLab, Fields
 from tests.support.kubernetes.cloud.gateway.builders import gateway, path, route, rule
 
+pytestmark = pytest.mark.quick
+
 HOST = "shop.example.com"
 SITE = [{"host": HOST, "path": "/api", "service": "api"}, {"host": HOST, "workload": "pod/web"}, {"status": 404}]
 WEB, API = rule("web"), rule("api", path("/api"))

@@ -7,6 +7,8 @@ from core.teaching.drills.workarounds import find_workarounds
 from core.teaching.parsing.fields import BadLab
 from tests.support.teaching.labs.drills.verdicts import drill_in
 
+pytestmark = pytest.mark.quick
+
 
 def manifest(kind, name, **fields):
     metadata = {"name": name, "namespace": "shop", "labels": {"app": name}, "creationTimestamp": "2026-01-01T00:00:00Z"}

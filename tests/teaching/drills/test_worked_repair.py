@@ -5,6 +5,8 @@ import pytest
 from core.teaching.drills.script import read_scripts
 from core.teaching.drills.worked_repair import worked_repair
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("script", "shown"),

@@ -22,7 +22,7 @@ from tests.support.terminal.workstation.sockets import run_as
 
 __all__ = ["four_tasks"]
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 
 run = async_to_sync(run_as)
 

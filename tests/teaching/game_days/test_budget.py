@@ -11,6 +11,8 @@ from core.teaching.game_days.design import Difference, differences
 from core.teaching.game_days.proofs import read_claims
 from core.teaching.parsing.fields import BadLab, text_of
 
+pytestmark = pytest.mark.quick
+
 NODES = ["a", "b", "c", "d"]
 ZONES = {"east": ["a", "b"], "west": ["c", "d"]}
 

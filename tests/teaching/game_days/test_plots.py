@@ -1,8 +1,12 @@
 """The figures and lines of the chart pane."""
 
+import pytest
+
 from core.teaching.game_days.budget import Objective, Result
 from core.teaching.game_days.plots import plots_of
 from core.teaching.game_days.replicas import average_cpu
+
+pytestmark = pytest.mark.quick
 
 OBJECTIVE = Objective(percent=50, millis=300, seconds=20, rate=4)
 

@@ -9,6 +9,8 @@ from core.teaching.kit_check.findings import Effect
 from core.teaching.kit_check.report import check_kit
 from tests.support.terminal.kits.course import CHARTS, COURSE, RAW, REMOTE, chart, kit_of
 
+pytestmark = pytest.mark.quick
+
 # A line that ends with `# KIND` has a finding of that kind, and no other line has one.
 PAGE = f"""See https://example.org/docs, and use `kubectl rollout` or `gcloud init`.
 Run `kubectl apply -f https://example.org/inline.yaml`. # url

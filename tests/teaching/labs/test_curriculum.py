@@ -15,6 +15,8 @@ from core.teaching.topics.topics import INTRODUCTION
 from tests.support.teaching.labs.catalog import REFERENCE
 from tests.support.teaching.labs.custom_lab import LESSON, write_lab
 
+pytestmark = pytest.mark.quick
+
 
 def test_labs_are_numbered_through_the_parts_and_added_ones_come_last():
     parts = lab_parts([*lab_catalog().labs, "mine"])

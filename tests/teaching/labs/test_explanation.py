@@ -9,6 +9,8 @@ from core.teaching.labs.sequence import with_explanation
 from core.teaching.parsing.text import html
 from core.web.dashboard.templatetags.formatting import last_sentence
 
+pytestmark = pytest.mark.quick
+
 LONG = "This sentence goes on" + " and on" * 40 + "."
 MARKED = re.compile(r'<(p|span) id="step-explanation"><span class="first-sentence">(.*?)</span>(.*?)</\1>', re.DOTALL)
 

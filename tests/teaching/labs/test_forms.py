@@ -6,6 +6,8 @@ from django.http import QueryDict
 
 from core.teaching.labs.forms import SceneActionForm, StepActionForm, UploadForm
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(("sent", "applies"), [("", True), ("step=2", True), ("step=1", False), ("step=", False)])
 def test_action_applies_only_to_the_step_that_the_page_showed(sent, applies):

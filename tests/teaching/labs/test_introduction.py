@@ -12,6 +12,8 @@ from core.teaching.topics.topics import INTRODUCTION, topic_named, topics
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.classroom.topics import assign
 
+pytestmark = pytest.mark.quick
+
 
 def passed_steps(name):
     return {step.id: {"passed": 1.0} for step in lab_named(name).steps}

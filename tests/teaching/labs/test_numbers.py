@@ -5,6 +5,8 @@ import pytest
 from core.lib.language import speaking
 from core.teaching.exercise_format.answer_types import BadAnswer, Number
 
+pytestmark = pytest.mark.quick
+
 SECONDS, PODS = Number("s"), Number("pods", one="pod")
 
 

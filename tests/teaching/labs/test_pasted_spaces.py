@@ -11,6 +11,8 @@ from core.teaching.parsing.problems import BadLab
 from core.terminal.kits import config
 from core.terminal.kits.config import BadFiles
 
+pytestmark = pytest.mark.quick
+
 LAB = ["title: Tea", "about: Brew it.", "cluster:", "  workers: 2", "  members: 1", "minutes: 5"]
 
 

@@ -8,6 +8,8 @@ from core.teaching.parsing.fields import BadLab, read_fields
 from core.teaching.parsing.presentation import SUBJECT_KINDS, Presentation
 from core.web.dashboard.inspect.registry import PANELS
 
+pytestmark = pytest.mark.quick
+
 
 def read(text: str) -> Presentation:
     return Presentation.read(read_fields(Path("lesson.md"), f"title: A step\n{text}"))

@@ -2,8 +2,12 @@
 
 from dataclasses import replace
 
+import pytest
+
 from core.teaching.exercise_format.loading.registry import lab_named
 from core.teaching.runs.activities import starts_at_once
+
+pytestmark = pytest.mark.quick
 
 
 def test_only_a_managed_lab_without_webhooks_or_a_first_set_up_starts_at_once():

@@ -10,6 +10,8 @@ from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.parsing.problems import BadLab
 from tests.support.teaching.labs.small_lessons import played, shown, write_steps
 
+pytestmark = pytest.mark.quick
+
 STEP = {"kind": "explain", "level": "components", "reconciliation": "replicaset deployments/default/web"}
 
 

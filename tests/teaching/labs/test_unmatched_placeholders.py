@@ -6,6 +6,8 @@ import pytest
 
 from core.teaching.scripts.placeholders import NAMES, with_names
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize("name", NAMES)
 def test_a_placeholder_without_a_match_is_named(name):

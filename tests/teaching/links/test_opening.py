@@ -37,6 +37,7 @@ def open_exercise(client, **form):
     return client.post("/link/exercise", form).url
 
 
+@pytest.mark.quick
 def test_the_page_of_a_lab_has_the_link_that_resumes_it(client):
     page = open_exercise(client, kind="lab", name="basics-pods")
     assert portable_link(client, page) == "lab=basics-pods"

@@ -14,6 +14,8 @@ from core.teaching.upgrade.script_conversion import convert_script
 from tests.support.teaching.labs.small_lessons import played, shown, task, write_steps
 from tests.support.teaching.labs.solved_lab import CARD, write_lab
 
+pytestmark = pytest.mark.quick
+
 STEP = "---\nkind: explain\ntitle: Read\n{}---\nText.\n"
 SETTINGS = "objects.configmaps.exists(c, c.metadata.name == 'settings')"
 POOLS = """autoscale: "1:4"

@@ -8,6 +8,8 @@ from core.terminal.kits.entries import BadFiles
 from core.terminal.kits.images import resolve_in_kit
 from tests.support.terminal.kits.course import kit_of
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("table", "rows", "message"),

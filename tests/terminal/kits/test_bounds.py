@@ -1,10 +1,14 @@
 """Work on a kit stops at a limit, and says so."""
 
+import pytest
+
 from core.linux.kernel.inodes import FILE, Inode
 from core.teaching.kit_check import report
 from core.terminal.kits import charts
 from core.terminal.workstation.git.worktree import Worktree
 from tests.support.terminal.kits.course import chart, kit_of
+
+pytestmark = pytest.mark.quick
 
 
 def test_check_reports_the_files_that_it_skips(monkeypatch):

@@ -11,6 +11,8 @@ from core.terminal.kits.entries import BadFiles
 from core.terminal.kubectl.helm.repositories import table
 from tests.support.terminal.kits.course import COURSE, kit_of
 
+pytestmark = pytest.mark.quick
+
 
 @contextmanager
 def at_most(mebibytes):

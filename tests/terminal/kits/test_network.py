@@ -9,7 +9,7 @@ from tests.support.terminal.kits.transcripts import assert_transcript
 from tests.support.terminal.workstation.learner import learner_at
 from tests.support.world import World
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 
 
 def test_pod_downloads_unless_a_policy_forbids_it():

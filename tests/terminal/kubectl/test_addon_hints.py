@@ -7,6 +7,8 @@ import pytest
 from tests.support.lib.chaos_mesh.objects import delay
 from tests.support.terminal.kubectl.programs import run
 
+pytestmark = pytest.mark.quick
+
 
 async def test_a_missing_chaos_mesh_kind_names_the_add_on(cluster, recorder):
     recorder.program.write_text("#!/bin/sh\nexit 1\n")

@@ -6,6 +6,8 @@ from core.terminal.kubectl.manifest import advice
 from core.terminal.kubectl.manifest.checking import check
 from core.terminal.kubectl.manifest.indentation import explained
 
+pytestmark = pytest.mark.quick
+
 MISTAKES = {
     advice.QUOTE: [
         "a: * * * * *",

@@ -3,9 +3,13 @@
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from core.models import Cluster
 from tests.support.terminal.kubectl.process import HOME
 from tests.support.terminal.kubectl.programs import CHART, Recorder, archive, run
+
+pytestmark = pytest.mark.quick
 
 
 async def test_a_chart_is_copied_with_its_subcharts_unpacked(cluster: Cluster, recorder: Recorder) -> None:

@@ -6,6 +6,8 @@ import yaml
 from core.terminal.kubectl.printers.formats import PLAIN
 from tests.support.terminal.kubectl.programs import run
 
+pytestmark = pytest.mark.quick
+
 PRINTED = r"""---
 {
   data: {

@@ -4,6 +4,8 @@ import pytest
 
 from core.terminal.kubectl.manifest.merging import MergeConflict, merge
 
+pytestmark = pytest.mark.quick
+
 BASE = {"replicas": 3, "image": "a", "labels": {"app": "web"}, "args": ["x", "y"]}
 MERGED = {
     "who changes nothing takes the other's": (BASE, BASE | {"replicas": 5}, BASE | {"replicas": 5}),

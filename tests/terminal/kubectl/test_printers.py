@@ -8,6 +8,8 @@ from core.lib.kube.go.tabwriter import align
 from core.terminal.kubectl.printers.formats import CustomColumns, template_printer
 from core.terminal.kubectl.printers.sorting import sort_order
 
+pytestmark = pytest.mark.quick
+
 OBJECT = {"kind": "Pod", "list": [{"n": number, "tags": ["a", "b"]} for number in range(5)], "text": "x" * 100}
 NESTED = "{{range $.list}}" * 8 + "{{end}}" * 8
 ERRORS = [

@@ -6,7 +6,7 @@ from tests.support.terminal.workstation.learner import learner_at
 from tests.support.terminal.workstation.transcript import check
 from tests.support.world import World
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 
 CONFIGMAP = '{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a"},"immutable":true,"data":{"%s":""}}'
 APPLY = f"echo '{CONFIGMAP}' | kubectl apply -f - %s"

@@ -7,7 +7,7 @@ from core.terminal.workstation import programs
 from tests.support.simulator.engine.streams.inline import with_pods
 from tests.support.terminal.workstation.learner import learner_at
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 
 
 def test_kubectl_reports_a_full_disk_without_a_traceback(monkeypatch, caplog):

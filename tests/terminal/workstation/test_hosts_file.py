@@ -5,6 +5,8 @@ import pytest
 from tests.support.terminal.workstation.learner import learner_at
 from tests.support.world import World
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.django_db(transaction=True)
 def test_added_lines_are_restored():

@@ -1,7 +1,11 @@
 """`kubectl run --rm` shows why the simulator cannot run a command."""
 
+import pytest
+
 from tests.support.linux.programs.node.shell import on_workstation
 from tests.support.world import World
+
+pytestmark = pytest.mark.quick
 
 
 def test_an_attached_run_prints_the_notice_before_it_deletes_the_pod(db):

@@ -4,6 +4,8 @@ import pytest
 
 from core.web.common.converters import ClusterName
 
+pytestmark = pytest.mark.quick
+
 NAMES = {
     "lab": "lab",
     "a b": "a%20b",

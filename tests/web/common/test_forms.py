@@ -6,6 +6,8 @@ from django.http import QueryDict
 from core.web.common import forms
 from core.web.common.errors import BadRequest
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("form", "posted", "cleaned"),

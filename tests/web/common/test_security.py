@@ -8,6 +8,8 @@ from django.test import RequestFactory
 
 from core.web.common.security import NOT_JSON, OTHER_SITE, POLICY, content_security_policy, guarded
 
+pytestmark = pytest.mark.quick
+
 JSON = "application/json"
 TOKEN = "a" * 32
 

@@ -14,6 +14,8 @@ from core.web.common import static, static_versions
 from core.web.common.static_versions import scan
 from tests.support.web.dashboard.static_files import FILES
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.fixture
 def files(tmp_path, monkeypatch, settings):

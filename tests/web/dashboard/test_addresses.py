@@ -5,6 +5,8 @@ from django.template import Context, Template
 
 from core.web.dashboard.time_links import time_link
 
+pytestmark = pytest.mark.quick
+
 STARTED = 1_767_225_600.123
 
 

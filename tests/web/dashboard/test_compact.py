@@ -11,6 +11,8 @@ from core.simulator.faults import act
 from core.web.dashboard.feed.compact import columns, compact
 from tests.support.world import World
 
+pytestmark = pytest.mark.quick
+
 
 def pod(phase: str = "Running", *states: dict[str, Any], **meta: Any) -> dict[str, Any]:
     containers = [{"name": f"c{i}"} for i in range(max(1, len(states)))]

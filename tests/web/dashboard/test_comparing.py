@@ -1,7 +1,11 @@
 """What differs between two clusters, without either."""
 
+import pytest
+
 from core.terminal.kubectl.field_diff import Difference
 from core.web.dashboard.comparing import Odd, odd_objects, odd_parts
+
+pytestmark = pytest.mark.quick
 
 
 def pod(phase="Running", **meta):

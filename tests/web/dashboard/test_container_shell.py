@@ -10,7 +10,7 @@ from core.simulator.processes.streams import client
 from core.web.dashboard.routing import websocket_application
 from tests.support.simulator.engine.streams.inline import opener, with_pods
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 HEADERS = [(b"host", b"localhost"), (b"origin", b"http://localhost")]
 
 

@@ -6,8 +6,12 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from unittest.mock import Mock
 
+import pytest
+
 from core.web.dashboard.feed import broadcast, pacing
 from core.web.dashboard.feed.batches import FULL
+
+pytestmark = pytest.mark.quick
 
 
 def read_round(monkeypatch, vendor, due):

@@ -9,7 +9,7 @@ from tests.support.machine import ROOT
 from tests.support.web.dashboard.recorder import Recorder
 from tests.support.world import World
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 
 TYPES = (ROOT / "static/js/model/feed-types.js").read_text()
 

@@ -11,6 +11,8 @@ from django.urls import reverse
 from core.web.common.pages import THREADS, Pages, is_connected
 from tests.support.machine import eventually
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("busy", "other"),

@@ -2,6 +2,8 @@
 
 from dataclasses import replace
 
+import pytest
+
 from core.journal.events import RequestsCounted, UsageSampled
 from core.journal.reading import Entry
 from core.web.dashboard.parts.load import _samples
@@ -10,6 +12,8 @@ from tests.support.analysis.why.usage import IDLE, OVERLOADED, edge
 from tests.support.builders import make_service
 from tests.support.kubernetes.controllers.workloads.autoscalers import make_deployment
 from tests.support.web.dashboard.scene import NOW, scene
+
+pytestmark = pytest.mark.quick
 
 
 def test_a_slow_service_shows_its_latency():

@@ -34,6 +34,8 @@ from tests.support.web.reports.samples import (
     WITH_FINDINGS,
 )
 
+pytestmark = pytest.mark.quick
+
 
 def texts_of(page):
     return {unescape(text).strip() for text in re.split("<[^>]*>", page)}

@@ -1,8 +1,12 @@
 """The diff of a fix shows what changes, but no value of a Secret."""
 
+import pytest
+
 from core.analysis.incidents.fixes.description import fix_of
 from core.analysis.incidents.fixes.model import Edit, Operation, Verb
 from core.lib.confidential import MASK
+
+pytestmark = pytest.mark.quick
 
 
 def test_the_diff_of_a_secret_shows_only_its_type():

@@ -7,6 +7,8 @@ from core.analysis.incidents.impact.report import Period, ServiceAvailability, w
 from core.analysis.incidents.impact.request_periods import periods
 from core.journal.events import RequestCount
 
+pytestmark = pytest.mark.quick
+
 
 def counts(pattern: str, every: int = 10) -> list[RequestCount]:
     """One request every few seconds: `+` succeeds, `x` times out, and a space is none."""

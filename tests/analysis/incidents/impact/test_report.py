@@ -12,6 +12,8 @@ from core.journal.events import Intervened, RequestAnswered
 from core.lib.kube.objects import Key
 from tests.support.analysis.incidents.impact.spans import DEAD_NODE, ELECTED, REPLICASET, pod, span, write
 
+pytestmark = pytest.mark.quick
+
 
 def test_a_dead_node_is_noticed_by_the_node_controller_and_its_pod_moves():
     cost = measure(span("kill", "node/worker-1", *DEAD_NODE))

@@ -5,6 +5,8 @@ import pytest
 from core.analysis.resilience.masks import Redactor
 from core.analysis.resilience.results import Options, Report
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize("value", ["admin", "kubernetes", "kubernetes-admin-7"])
 def test_the_name_of_the_administrator_stays_whole(value):

@@ -7,6 +7,8 @@ from tests.support.analysis.incidents.manifests import claim, fields, manifest, 
 from tests.support.analysis.why.notices import noticed
 from tests.support.web.dashboard.scene import scene
 
+pytestmark = pytest.mark.quick
+
 SCRATCH = "volumes: [{name: v, emptyDir: {}}]"
 CLAIM = "volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]"
 OVERRIDE = "envFrom: [{configMapRef: {name: defaults}}], env: [{name: MODE, value: slow}]"

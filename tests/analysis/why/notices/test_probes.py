@@ -7,7 +7,7 @@ from core.analysis.why.notices.table import notices_of
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.quick, pytest.mark.django_db]
 
 
 def test_a_liveness_probe_that_never_runs_gets_a_notice():

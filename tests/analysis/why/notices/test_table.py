@@ -16,7 +16,7 @@ from tests.support.traffic.clusters import view_of
 from tests.support.web.dashboard.scene import scene
 from tests.support.world import World
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.quick, pytest.mark.django_db]
 
 WEB = "object/deployments.apps/default/web"
 UNMOUNTED = "No container mounts the volume files"

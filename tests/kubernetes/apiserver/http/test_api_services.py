@@ -1,6 +1,10 @@
 """APIServices over HTTP: protobuf bodies, validation, and discovery while one is unavailable."""
 
+import pytest
+
 from core.kubernetes.apiserver.http import protobuf
+
+pytestmark = pytest.mark.quick
 
 PATH = "/apis/apiregistration.k8s.io/v1/apiservices"
 AGGREGATED = {"accept": "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"}

@@ -11,6 +11,8 @@ from core.models import Cluster
 from tests.support.kubernetes.apiserver.http.client import Client
 from tests.support.told import answers, watch
 
+pytestmark = pytest.mark.quick
+
 PODS, MAPS, QUOTAS = (f"/api/v1/namespaces/default/{kind}" for kind in ("pods", "configmaps", "resourcequotas"))
 REVIEWS = "/apis/authentication.k8s.io/v1/selfsubjectreviews"
 APPLY = {"content-type": "application/apply-patch+yaml"}

@@ -9,6 +9,8 @@ from core.kubernetes.apiserver.server import ApiServer
 from core.lib.kube.errors import NotFound
 from core.models import Cluster, EtcdMember, State
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.fixture
 def expired(cluster, clock, monkeypatch):

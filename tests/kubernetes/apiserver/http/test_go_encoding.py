@@ -1,6 +1,10 @@
 """Where clients depend on the details of Go's encoding packages."""
 
+import pytest
+
 from tests.support.kubernetes.apiserver.http.client import Client
+
+pytestmark = pytest.mark.quick
 
 REVISIONS = "/apis/apps/v1/namespaces/default/controllerrevisions"
 

@@ -18,6 +18,8 @@ from core.lib.kube.resources import TABLE
 from tests.support.kubernetes.apiserver.http.client import Client
 from tests.support.kubernetes.apiserver.http.protobuf import field, message
 
+pytestmark = pytest.mark.quick
+
 # ObjectMeta as Go writes it: what is not a pointer is always there, empty or not.
 META = field(1, "web") + field(2, "") + field(3, "") + field(5, "") + field(7, 0) + field(8, b"")
 

@@ -2,7 +2,11 @@
 
 import asyncio
 
+import pytest
+
 from core.kubernetes.apiserver.http.streams import socket as sockets
+
+pytestmark = pytest.mark.quick
 
 
 def test_the_probe_writes_nothing_after_the_close(monkeypatch):

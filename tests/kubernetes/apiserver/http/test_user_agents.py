@@ -2,7 +2,10 @@
 
 import pytest
 
-pytestmark = pytest.mark.parametrize("agent", [{}, {"user_agent": "tool/1"}], ids=["without", "with"])
+pytestmark = [
+    pytest.mark.quick,
+    pytest.mark.parametrize("agent", [{}, {"user_agent": "tool/1"}], ids=["without", "with"]),
+]
 
 
 def test_a_client_gets_warnings_and_managed_fields(api, agent):

@@ -13,6 +13,8 @@ from core.kubernetes.apiserver.http.router import Continuation
 from core.kubernetes.apiserver.http.write_queues import WriteQueues
 from core.simulator.faults import act
 
+pytestmark = pytest.mark.quick
+
 MAPS = "/api/v1/namespaces/default/configmaps"
 
 

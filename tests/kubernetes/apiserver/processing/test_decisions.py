@@ -7,7 +7,7 @@ from core.lib.kube.requests import ADMIN, Request
 from core.simulator.faults import act
 from tests.support.world import World
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 
 MAP = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a", "namespace": "default"}}
 DELETE = Request("delete", "configmaps", "default", "a", user=ADMIN)

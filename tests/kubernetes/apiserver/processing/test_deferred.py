@@ -8,6 +8,8 @@ from core.lib.apimachinery.steps import STEPS_MAX, spend
 from core.lib.kube.errors import Conflict, Forbidden
 from core.lib.kube.requests import ADMIN, PatchType, Request
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.fixture
 def review(monkeypatch):

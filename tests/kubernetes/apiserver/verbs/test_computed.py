@@ -1,5 +1,7 @@
 """ComponentStatuses and APIServices follow the cluster's state, and a Binding assigns a Pod."""
 
+import pytest
+
 from core.kubernetes.apiserver.tables import table
 from core.lib.kube.requests import ADMIN, Request
 from core.lib.kube.resources import API_SERVICES, COMPONENT_STATUSES, CRDS
@@ -7,6 +9,8 @@ from core.simulator.faults import act
 from tests.support.kinds import examples
 from tests.support.kubernetes.apiserver.objects import pod
 from tests.support.world import World
+
+pytestmark = pytest.mark.quick
 
 
 def health(world):

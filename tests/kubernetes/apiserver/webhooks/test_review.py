@@ -10,6 +10,8 @@ from core.kubernetes.apiserver.verbs import effectless
 from core.lib.kube.webhooks import VALIDATING_WEBHOOKS, Outcome
 from tests.support.kubernetes.apiserver.webhooks.cluster import hook
 
+pytestmark = pytest.mark.quick
+
 INVALID, FAILED = "received invalid webhook response: ", "failed to call webhook: "
 
 

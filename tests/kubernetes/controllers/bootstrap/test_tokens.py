@@ -11,7 +11,7 @@ from core.lib.kube.requests import AUTHENTICATED
 from core.lib.kube.times import timestamp
 from tests.support.world import World
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 TOKEN = "abcdef.0123456789abcdef"
 
 

@@ -10,6 +10,8 @@ from core.kubernetes.controllers.certificates.signers import SIGNERS
 from core.lib.kube.wellknown import API_CLIENT, KUBELET_CLIENT, KUBELET_SERVING, LEGACY_SIGNER
 from tests.support.kubernetes.controllers.certificates.requests import pem
 
+pytestmark = pytest.mark.quick
+
 NODE, IP, DNS = ("system:node:w", "system:nodes"), [x509.IPAddress(ip_address("10.0.0.1"))], [x509.DNSName("w")]
 CLIENT, SERVER = ("digital signature", "client auth"), ("digital signature", "key encipherment", "server auth")
 

@@ -6,7 +6,7 @@ from core.lib.kube.errors import NotAuthorized
 from core.lib.kube.requests import AUTHENTICATED, User
 from tests.support.world import World, played_once
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 ROLES, BINDINGS = "clusterroles.rbac.authorization.k8s.io", "clusterrolebindings.rbac.authorization.k8s.io"
 GROUP = "rbac.authorization.k8s.io"
 ALICE = User("alice", (AUTHENTICATED,))

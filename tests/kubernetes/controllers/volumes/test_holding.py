@@ -8,6 +8,8 @@ from core.kubernetes.controllers.volumes.forcedetach import seconds_until_detach
 from core.lib.kube.storage import unique_name
 from tests.support.volumes import make_volume
 
+pytestmark = pytest.mark.quick
+
 VOLUME = make_volume(csi={"driver": "d", "volumeHandle": "h"})
 
 

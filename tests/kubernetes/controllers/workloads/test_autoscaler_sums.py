@@ -12,6 +12,8 @@ from core.kubernetes.controllers.workloads.autoscaler.calculator import (
 from core.lib.kube.times import timestamp
 from tests.support.builders import make_pod
 
+pytestmark = pytest.mark.quick
+
 NOW = 10_000.0
 HALF = Target("cpu", utilization=50)
 READY, STARTING, PENDING, UNMEASURED, GONE = "ready", "starting", "pending", "unmeasured", "gone"

@@ -8,6 +8,8 @@ from core.lib.kube.objects import Obj, is_deleting
 from core.lib.kube.pods import is_ready
 from tests.support.kubernetes.controllers.workloads.builders import daemon_set
 
+pytestmark = pytest.mark.quick
+
 SURGE = {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": 1, "maxUnavailable": 0}}
 REPLACE = {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}}
 TAINTED = "tainted"  # the node with a NoSchedule taint

@@ -4,6 +4,8 @@ import pytest
 
 from core.kubernetes.controllers.workloads.retention import owners
 
+pytestmark = pytest.mark.quick
+
 OTHER = {"apiVersion": "v1", "kind": "ConfigMap", "name": "mine", "uid": "c"}
 
 

@@ -7,6 +7,8 @@ from core.kubernetes.kubelet.pod.plan import plan
 from core.kubernetes.runtime.records import Pull, RecordedEvent
 from tests.support.kubernetes.kubelet.pod.looks import NOW, container, look, pod, sandbox, told
 
+pytestmark = pytest.mark.quick
+
 HERE = sandbox()
 CONFIG_MAP = {"volumes": [{"name": "v", "configMap": {"name": "settings"}}]}
 MOUNTS = [{"name": "v", "mountPath": "/v"}]

@@ -7,6 +7,8 @@ from core.kubernetes.kubelet.pod.validation import Refused
 from core.kubernetes.runtime.records import Config
 from tests.support.kubernetes.kubelet.pod.looks import look, pod, sandbox
 
+pytestmark = pytest.mark.quick
+
 CONFIG_MAP = {"volumes": [{"name": "v", "configMap": {"name": "m"}}, {"name": "e", "emptyDir": {}}]}
 
 

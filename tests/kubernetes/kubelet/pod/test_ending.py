@@ -9,6 +9,8 @@ from core.kubernetes.kubelet.pod.rules.termination import termination_of
 from core.kubernetes.runtime.records import Container, RecordedEvent
 from tests.support.kubernetes.kubelet.pod.looks import NOW, container, look, pod, sandbox, told
 
+pytestmark = pytest.mark.quick
+
 DELETED = {"deletionTimestamp": "1970-01-01T00:16:40Z", "deletionGracePeriodSeconds": 30}
 SIDECARS = [{"name": name, "image": "nginx:1.27", "restartPolicy": "Always"} for name in ("first", "second")]
 INIT = [{"name": "init", "image": "busybox"}]

@@ -9,6 +9,8 @@ from core.kubernetes.runtime.trees import real_path
 from core.lib.kube.objects import Obj
 from core.linux.kernel.inodes import DIRECTORY, FILE, Inode
 
+pytestmark = pytest.mark.quick
+
 CONFIG = {"data": {"color": "blue\n", "size": "9"}, "binaryData": {"logo": base64.b64encode(b"\xff\xfe").decode()}}
 SECRET = {"data": {"password": base64.b64encode(b"s3cret").decode()}}
 OBJECTS = {("configmaps", "settings"): CONFIG, ("secrets", "pass"): SECRET}

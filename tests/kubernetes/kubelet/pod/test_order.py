@@ -7,6 +7,8 @@ from core.kubernetes.kubelet.pod.rules.order import containers_to_sync
 from core.kubernetes.runtime.records import Container
 from tests.support.kubernetes.kubelet.pod.looks import NOW, container, look, pod, sandbox
 
+pytestmark = pytest.mark.quick
+
 IMAGE = "nginx:1.27"
 FIRST, SECOND = {"name": "first", "image": IMAGE}, {"name": "second", "image": IMAGE}
 SIDECAR = {"name": "side", "image": IMAGE, "restartPolicy": "Always"}

@@ -7,6 +7,8 @@ from core.kubernetes.kubelet.pod.plan import next_action
 from core.kubernetes.runtime.records import Pull, RecordedEvent
 from tests.support.kubernetes.kubelet.pod.looks import NOW, container, look, pod, sandbox, told
 
+pytestmark = pytest.mark.quick
+
 HERE = sandbox()
 LOOPS = container(ended=NOW - 4, code=1, attempt=2, backoff=40.0, reported=True)
 REFUSED, TOLD = Pull("No Name", NOW, NOW, 1, "InvalidImageName", "no"), {"c pull failed": RecordedEvent(NOW)}

@@ -8,6 +8,8 @@ import pytest
 from core.kubernetes.kubelet.pod.pull_secrets import logins_for, missing_secrets
 from core.kubernetes.runtime.images import PullError, pull
 
+pytestmark = pytest.mark.quick
+
 IMAGE = "registry.example.com/team/shop:v1"
 POD = {"spec": {"imagePullSecrets": [{"name": "gone"}, {}, {"name": "login"}]}}
 ADA = {"username": "ada", "password": "secret"}

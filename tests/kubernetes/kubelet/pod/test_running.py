@@ -8,6 +8,8 @@ from core.kubernetes.runtime.records import Container, RecordedEvent
 from core.linux.kernel.state import TaskState
 from tests.support.kubernetes.kubelet.pod.looks import NOW, container, look, pod, sandbox, told
 
+pytestmark = pytest.mark.quick
+
 HOOK = {"postStart": {"exec": {"command": ["sh", "-c", "exit 1"]}}}
 PROBE = {"tcpSocket": {"port": 80}, "periodSeconds": 10}
 LIMIT = {"resources": {"limits": {"memory": "64Mi"}}}

@@ -11,6 +11,8 @@ from core.kubernetes.runtime.records import Container
 from core.lib.kube.objects import Obj
 from tests.support.kubernetes.kubelet.pod.looks import NOW, container, look, pod, sandbox
 
+pytestmark = pytest.mark.quick
+
 MAIN, OTHER = {"name": "c", "image": "nginx:1.27"}, {"name": "a", "image": "nginx:1.27"}
 INIT, SIDECAR = (
     {"name": "init", "image": "nginx:1.27"},

@@ -4,6 +4,8 @@ import pytest
 
 from core.kubernetes.kubelet.pod.rules.volumes import missing_volume
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("volume", "why"),

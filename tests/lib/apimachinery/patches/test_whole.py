@@ -7,6 +7,8 @@ from core.lib.kube.errors import BadRequest
 from core.lib.kube.requests import PatchType
 from core.lib.kube.resources import REGISTRY
 
+pytestmark = pytest.mark.quick
+
 PODS = REGISTRY["pods"]
 
 

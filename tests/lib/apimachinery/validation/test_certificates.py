@@ -3,9 +3,13 @@
 import base64
 from typing import Any
 
+import pytest
+
 from core.lib.apimachinery import formats
 from core.lib.kube.objects import Obj
 from tests.support.lib.apimachinery.validation.table import Table, cases, changed, created, updated
+
+pytestmark = pytest.mark.quick
 
 PEM = base64.b64encode(b"-----BEGIN CERTIFICATE REQUEST-----\nx\n-----END CERTIFICATE REQUEST-----\n").decode()
 REQUEST: Obj = {

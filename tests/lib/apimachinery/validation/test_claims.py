@@ -2,11 +2,15 @@
 
 from typing import Any
 
+import pytest
+
 from core.lib.apimachinery import formats
 from core.lib.apimachinery.validation import claims
 from core.lib.kube.objects import Obj
 from core.lib.kube.storage import BETA_CLASS
 from tests.support.lib.apimachinery.validation.table import GONE, Table, cases, changed, created, updated
+
+pytestmark = pytest.mark.quick
 
 SUB, LABEL, QUALIFIED = formats.SUBDOMAIN, formats.LABEL, formats.QUALIFIED
 CLAIM: Obj = {

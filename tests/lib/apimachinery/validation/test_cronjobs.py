@@ -2,8 +2,12 @@
 
 from typing import Any
 
+import pytest
+
 from core.lib.kube.objects import Obj
 from tests.support.lib.apimachinery.validation.table import Table, cases, changed, container, created
+
+pytestmark = pytest.mark.quick
 
 AT_LEAST_0 = "must be greater than or equal to 0"
 CRON: Obj = {

@@ -2,9 +2,13 @@
 
 from typing import Any
 
+import pytest
+
 from core.lib.apimachinery import formats
 from core.lib.kube.objects import Obj
 from tests.support.lib.apimachinery.validation.table import Table, cases, changed, created, updated
+
+pytestmark = pytest.mark.quick
 
 DRIVER: Obj = {"metadata": {"name": "d.example.com"}, "spec": {}}
 DRIVERS: Table = {

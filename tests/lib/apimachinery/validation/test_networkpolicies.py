@@ -2,9 +2,13 @@
 
 from typing import Any
 
+import pytest
+
 from core.lib.apimachinery import formats
 from core.lib.kube.objects import Obj
 from tests.support.lib.apimachinery.validation.table import Table, cases, changed, created
+
+pytestmark = pytest.mark.quick
 
 POLICY: Obj = {"metadata": {"name": "n"}, "spec": {"podSelector": {}, "ingress": [{"from": [{"podSelector": {}}]}]}}
 PEER, PORT = "spec.ingress[0].from[0]", "spec.ingress[0].ports[0]"

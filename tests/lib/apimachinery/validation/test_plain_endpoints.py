@@ -2,7 +2,11 @@
 
 from itertools import product
 
+import pytest
+
 from core.lib.apimachinery.validation import endpoints
+
+pytestmark = pytest.mark.quick
 
 
 def test_the_shortcut_reports_the_causes_of_the_full_check(monkeypatch):

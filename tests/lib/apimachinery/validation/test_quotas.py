@@ -2,10 +2,14 @@
 
 from typing import Any
 
+import pytest
+
 from core.lib.apimachinery import formats
 from core.lib.apimachinery.validation import quotas
 from core.lib.kube.objects import Obj
 from tests.support.lib.apimachinery.validation.table import Table, cases, changed, created, updated
+
+pytestmark = pytest.mark.quick
 
 AT_LEAST_0 = "must be greater than or equal to 0"
 QUOTA: Obj = {"metadata": {"name": "q"}, "spec": {"hard": {"pods": "5"}}}

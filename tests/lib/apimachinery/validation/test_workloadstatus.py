@@ -2,8 +2,12 @@
 
 from typing import Any
 
+import pytest
+
 from core.lib.kube.objects import Obj
 from tests.support.lib.apimachinery.validation.table import Table, cases, updated, workload
+
+pytestmark = pytest.mark.quick
 
 RUNNING = workload() | {"status": {"replicas": 2, "readyReplicas": 1, "collisionCount": 1}}
 DEPLOYMENT_STATUS: Table = {

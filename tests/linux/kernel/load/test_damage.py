@@ -11,6 +11,8 @@ from core.simulator.engine.history.clusterfile.tasks import is_valid_task
 from core.simulator.engine.history.clusterfile.type_checks import fits
 from tests.support.linux.kernel.load.servers import call, measure, new_node, send, serve, tools
 
+pytestmark = pytest.mark.quick
+
 
 @cache
 def stored():

@@ -10,6 +10,8 @@ from core.kubernetes.runtime.processor import cpu_stat
 from core.kubernetes.runtime.records import Container
 from tests.support.linux.kernel.load.servers import new_node, send, serve, tools
 
+pytestmark = pytest.mark.quick
+
 
 def measured(node):
     return use_of(node.disk, node.tasks.volumes, node.now)

@@ -9,6 +9,8 @@ from core.kubernetes.runtime.processor import cpu_stat
 from tests.support.linux.kernel.load.servers import serve
 from tests.support.linux.kernel.node import Node
 
+pytestmark = pytest.mark.quick
+
 
 def seconds_to_listen(node, server):
     start = node.now

@@ -12,6 +12,8 @@ from core.linux.programs.coredns.config import load
 from core.linux.programs.coredns.corefile import CorefileError
 from tests.support.linux.programs.control_plane.coredns import resolvers
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("program", "arguments", "message"),
@@ -40,7 +42,6 @@ def test_a_repeated_list_flag_adds_up_and_any_other_flag_keeps_its_last_value():
     assert parse("kube-apiserver", words.split()) == expected
 
 
-@pytest.mark.quick
 def test_the_flags_can_name_every_controller_and_admission_plugin_of_the_simulator():
     assert {loop for _, loop in CONTROLLERS.values() if loop} | {"leader-election"} == {
         loop.name for loop in REGISTRY.values()

@@ -5,7 +5,7 @@ import pytest
 from tests.support.lib.kubeadm.procedures import refused, run
 from tests.support.world import World
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 
 
 @pytest.mark.parametrize("layout", ["managed", "kubeadm"])

@@ -1,8 +1,12 @@
 """`tail -f` on a node follows the log of a container."""
 
+import pytest
+
 from tests.support.kubernetes.kubelet.pods import make_pod
 from tests.support.linux.programs.node.shell import on_node
 from tests.support.world import World
+
+pytestmark = pytest.mark.quick
 
 
 def test_tail_prints_the_lines_that_a_container_writes_later(db):

@@ -1,8 +1,12 @@
 """A node shows what its kubelet, its runtime and kube-proxy keep there."""
 
+import pytest
+
 from tests.support.kubernetes.kubelet.pods import make_pod
 from tests.support.linux.programs.node.shell import on_node
 from tests.support.world import World
+
+pytestmark = pytest.mark.quick
 
 EXPECTED = {
     "cat /var/lib/kubelet/pods/*/volumes/kubernetes.io~secret/login/word": "sesame",

@@ -5,6 +5,8 @@ import pytest
 from tests.support.linux.programs.node.shell import on_node
 from tests.support.world import World
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.django_db(transaction=True)
 def test_the_usual_steps_run():

@@ -6,7 +6,7 @@ from tests.support.linux.programs.node.shell import on_node
 from tests.support.terminal.workstation.learner import learner_at
 from tests.support.world import World
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 
 
 def test_a_session_has_a_prompt_completion_and_the_editor():

@@ -6,6 +6,8 @@ from core.kubernetes.runtime.images import PullError, find_description, pull
 from tests.support.linux.kernel.node import Node
 from tests.support.linux.programs.servers.client import get, status
 
+pytestmark = pytest.mark.quick
+
 SHOP = """
 tags = ["v1"]
 ports = [8080]

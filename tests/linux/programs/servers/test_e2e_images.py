@@ -1,8 +1,12 @@
 """The images of Kubernetes' end-to-end tests have the files and paths that those tests use."""
 
+import pytest
+
 from tests.support.kubernetes.kubelet.pods import make_pod
 from tests.support.linux.network.connections import sh
 from tests.support.world import World
+
+pytestmark = pytest.mark.quick
 
 IMAGES = "registry.k8s.io/e2e-test-images"
 

@@ -8,6 +8,8 @@ from tests.support.linux.kernel.node import Node
 from tests.support.linux.programs.servers.client import exchange, ports, signal, status
 from tests.support.linux.programs.servers.redis_cli import cli
 
+pytestmark = pytest.mark.quick
+
 
 def pair(**options):
     node = Node()

@@ -2,10 +2,14 @@
 
 import re
 
+import pytest
+
 from tests.support.kubernetes.kubelet.pods import make_pod
 from tests.support.linux.programs.node.shell import on_workstation
 from tests.support.machine import ROOT
 from tests.support.world import World
+
+pytestmark = pytest.mark.quick
 
 
 def test_the_script_lists_pods_once_a_role_allows_it(db):

@@ -8,6 +8,8 @@ from core.linux.kernel.outside import signal_session
 from core.linux.kernel.terminal import Terminal as Driver
 from tests.support.linux.kernel.node import START, Node, run
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("image", "shell", "first"), [("busybox", "sh", "sleep"), ("debian", "bash", "sleep"), ("debian", "sh", "sh")]

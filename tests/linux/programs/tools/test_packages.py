@@ -9,6 +9,8 @@ from core.linux.programs.packages.database import APK, APT, installable, package
 from core.linux.programs.registry import PROGRAMS
 from tests.support.linux.kernel.node import Node
 
+pytestmark = pytest.mark.quick
+
 INSTALL = "apt-get update -qq && apt-get install -y --no-install-recommends"
 
 

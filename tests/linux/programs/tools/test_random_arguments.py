@@ -10,6 +10,8 @@ from tests.support.linux.kernel.node import Node
 from tests.support.linux.programs.tools.container import BUSYBOX, GNU
 from tests.support.soak import cases
 
+pytestmark = pytest.mark.quick
+
 NAMES = sorted(name for name in files.PROGRAMS | processes.PROGRAMS if "/" not in name)
 WORDS = [
     *(f"-{letter}" for letter in "acdefhilmnoprstuvxzCILR01"),

@@ -4,6 +4,8 @@ import pytest
 
 from tests.support.linux.kernel.node import Node
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("image", "script", "expected"),

@@ -1,7 +1,11 @@
 """The built-in `kubectl exec` of the page's terminal."""
 
+import pytest
+
 from tests.support.simulator.engine.streams.inline import with_pods
 from tests.support.terminal.workstation.learner import learner_at
+
+pytestmark = pytest.mark.quick
 
 PRINTED = {
     "box -- echo hello": "hello\n",

@@ -12,6 +12,8 @@ from core.kubernetes.apiserver.http.streams.portforward import TUNNEL
 from core.simulator.faults import act
 from tests.support.simulator.engine.streams.api import WebSocket
 
+pytestmark = pytest.mark.quick
+
 
 class Kubectl:
     """The client's side of the frames. `received` has the data of each stream, and `ended` those that the server closed."""

@@ -7,6 +7,8 @@ from core.simulator.faults.experiments import SHIPPED, parse, shipped
 from core.simulator.faults.experiments.parsing import ACTIONS_MAX, LINES_MAX, UNDO_VERBS, ChaosStep, InvalidExperiment
 from core.simulator.faults.verbs import VERBS
 
+pytestmark = pytest.mark.quick
+
 HEAD = "title Lesson\n"
 
 

@@ -8,6 +8,8 @@ from core.teaching.classes.live_drills.board.comparison import Expected, roundin
 from core.teaching.classes.live_drills.board.series import Series
 from core.teaching.classes.live_drills.board.status import Status, latest, status_of
 
+pytestmark = pytest.mark.quick
+
 SHOP = "Service/shop/web"
 GOOD, BAD = Bucket(100, 0), Bucket(100, 100)
 

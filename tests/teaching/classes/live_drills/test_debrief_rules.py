@@ -12,6 +12,8 @@ from core.teaching.classes.live_drills.debrief.results import Write
 from core.teaching.classes.name_masking.name_filter import NameFilter
 from core.teaching.expressions.last_command import can_write_objects
 
+pytestmark = pytest.mark.quick
+
 
 def write(seconds, name="web"):
     return Write(10 * seconds + 1, seconds, "changed", "Deployment", f"shop/{name}")

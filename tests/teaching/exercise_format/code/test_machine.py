@@ -9,6 +9,8 @@ from core.teaching.exercise_format.code.budget import Budget, Stopped
 from core.teaching.exercise_format.code.interpreter import Interpreter, read
 from tests.support.teaching.labs.code.programs import printed
 
+pytestmark = pytest.mark.quick
+
 SAME = {
     "reckoning": "print(1 + 2 * 3, 7 // 2, -7 // 2, 7 % 3, -7 % 3, 7 / 2, -(3), 2.5 * 2)",
     "texts": "print('a' + 'b' * 3, 'web-3'.split('-'), 'a,b'.rpartition(','), '-'.join(['a', 'b']), 'É'.lower())",

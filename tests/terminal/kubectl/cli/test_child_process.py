@@ -8,6 +8,8 @@ import uvloop
 
 from core.terminal.kubectl.cli.child_process import ChildProcess
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize("run", [asyncio.run, uvloop.run], ids=["asyncio", "uvloop"])
 def test_output_and_status_arrive(run, tmp_path):

@@ -9,7 +9,7 @@ from tests.support.terminal.kubectl.process import HOME
 from tests.support.terminal.kubectl.virtual import run_kubectl
 from tests.support.world import World
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 
 KUSTOMIZATION = """
 generatorOptions: {disableNameSuffixHash: true}

@@ -6,6 +6,8 @@ from core.terminal.kubectl.cli.allowlist import FORMATS, NO_PROGRAMS, PARTS, VER
 from core.terminal.kubectl.cli.grammar import BAD_FORMAT, flags_of, parse_command
 from core.terminal.kubectl.cli.line import NO_SHELL, OPEN_QUOTE, Refused, read
 
+pytestmark = pytest.mark.quick
+
 SAID = {
     "get po -Aw -o=yaml": ("get", "po", "--all-namespaces=true", "--watch=true", "--output=yaml"),
     "-n kube-system get pods": ("get", "pods", "--namespace=kube-system"),

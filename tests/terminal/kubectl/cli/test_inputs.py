@@ -11,6 +11,8 @@ from core.terminal.kubectl.cli.main import resolve
 from tests.support.terminal.kubectl.process import HOME, FakeProcess
 from tests.support.terminal.kubectl.programs import Recorder, run
 
+pytestmark = pytest.mark.quick
+
 LAB = Cluster(name="lab")
 FILES = {
     "plain.yaml": b"a: 1\n",

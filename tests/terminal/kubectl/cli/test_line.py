@@ -4,6 +4,8 @@ import pytest
 
 from core.terminal.kubectl.cli.line import NO_SHELL, Refused, read
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     "typed",

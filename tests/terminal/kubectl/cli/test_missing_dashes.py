@@ -6,6 +6,8 @@ from core.terminal.kubectl.cli.arguments import AFTER_DASHES
 from tests.support.terminal.kubectl.virtual import run_kubectl
 from tests.support.world import World
 
+pytestmark = pytest.mark.quick
+
 HAS_ADVICE = {
     "exec web nginx -s stop": True,
     "-n shop exec web tail -f log": True,

@@ -1,6 +1,10 @@
 """The real `kubectl diff` needs the server's `diff`."""
 
+import pytest
+
 from tests.support.terminal.kubectl.programs import run
+
+pytestmark = pytest.mark.quick
 
 
 async def test_the_built_in_kubectl_compares_if_the_server_has_no_diff(cluster, recorder, settings):

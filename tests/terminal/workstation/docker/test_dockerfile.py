@@ -7,6 +7,8 @@ from core.terminal.workstation.docker.dockerignore import is_ignored, parse_patt
 from core.terminal.workstation.docker.errors import BuildError
 from core.terminal.workstation.docker.words import assignments
 
+pytestmark = pytest.mark.quick
+
 
 def instruction(line):
     return parse(f"FROM alpine\n{line}").stages[0].instructions[0]

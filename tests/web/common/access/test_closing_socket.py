@@ -1,8 +1,11 @@
 """A browser can close its socket while a message is on its way."""
 
+import pytest
 from autobahn.exception import Disconnected
 
 from core.web.dashboard.socket_guard import GuardedSocket
+
+pytestmark = pytest.mark.quick
 
 
 async def test_a_message_to_a_closing_socket_is_dropped():

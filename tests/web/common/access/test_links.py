@@ -5,7 +5,7 @@ import pytest
 from core.models import Cluster, ViewLink
 from core.web.common.access.links import key_of, link_at, share, take_back
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.quick, pytest.mark.django_db]
 
 
 @pytest.fixture

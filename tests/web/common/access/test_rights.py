@@ -2,9 +2,12 @@
 
 from pathlib import Path
 
+import pytest
 from django.conf import settings
 
 from core.web.common.access.rights import MAY, Permission
+
+pytestmark = pytest.mark.quick
 
 
 def test_documentation_shows_the_table() -> None:

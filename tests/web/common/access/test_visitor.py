@@ -12,7 +12,7 @@ from core.web.common.access.visitor import Visitor
 from core.web.common.guards.middleware import visitor_with
 from tests.support.teaching.classroom.people import student_in
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.quick, pytest.mark.django_db]
 
 
 @pytest.fixture

@@ -15,6 +15,8 @@ from core.web.dashboard.api.document import document
 from core.web.dashboard.api.operations import FAULT, NEW_CLUSTER, OPERATIONS, Operation
 from core.web.dashboard.api.paths import CLOCK, route
 
+pytestmark = pytest.mark.quick
+
 ROWS = {f"{method} {path}": (path, method, one) for path, found in OPERATIONS.items() for method, one in found.items()}
 VALUES = {"name": "lab", "action": "pause", "seq": 7, "revision": 7, "subject": "pod/default/web"}
 """Of the parameters that a path may have."""

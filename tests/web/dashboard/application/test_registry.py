@@ -14,7 +14,7 @@ from core.web.dashboard.application.document import Query
 from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.world import World
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 
 QUERY = Query(["registry/", "object/deployments.apps/default/menu#image"])
 

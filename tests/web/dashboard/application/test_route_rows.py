@@ -1,6 +1,10 @@
 """The card of an HTTPRoute shows which match leads to which backend."""
 
+import pytest
+
 from core.web.dashboard.application.fields import field_rows
+
+pytestmark = pytest.mark.quick
 
 
 def test_the_backends_of_a_rule_follow_its_matches():

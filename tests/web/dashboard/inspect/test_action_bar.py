@@ -5,6 +5,8 @@ import pytest
 from core.web.dashboard.inspect.action_bar import ActionBar, action_bar
 from core.web.dashboard.inspect.panel import Act, Panel, well
 
+pytestmark = pytest.mark.quick
+
 RESTART = Act("restart", "node/a")
 
 

@@ -14,6 +14,8 @@ from core.web.dashboard.inspect.request.words import label, took
 from core.web.dashboard.inspect.silence import FailurePoint, Unavailability
 from tests.support.web.dashboard.scene import past, scene
 
+pytestmark = pytest.mark.quick
+
 CLOCK = {"speed": 1.0, "paused": False}
 
 

@@ -1,11 +1,15 @@
 """An autoscaler's panel: the sum that its controller makes."""
 
+import pytest
+
 from core.web.dashboard.inspect.autoscaler.facts import read, scalers_of
 from core.web.dashboard.inspect.autoscaler.panel import autoscaler
 from core.web.dashboard.inspect.autoscaler.words import why
 from tests.support.builders import make_service
 from tests.support.kubernetes.controllers.workloads.autoscalers import make_deployment, make_hpa
 from tests.support.web.dashboard.scene import scene
+
+pytestmark = pytest.mark.quick
 
 WEB = make_deployment(4) | {"apiVersion": "apps/v1", "kind": "Deployment"}
 SERVICE = make_service("web").selects(app="web").port(80).obj()

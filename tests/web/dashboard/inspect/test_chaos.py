@@ -12,7 +12,7 @@ from tests.support.web.dashboard.demo import moment_of
 from tests.support.web.dashboard.scene import scene
 from tests.support.world import World
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 
 
 def begun(slug: str) -> World:

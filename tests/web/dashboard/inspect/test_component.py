@@ -13,6 +13,8 @@ from core.web.dashboard.inspect.component import facts
 from core.web.dashboard.inspect.component.panel import component
 from tests.support.web.dashboard.scene import NOW, past, scene
 
+pytestmark = pytest.mark.quick
+
 CUT = [("node/worker-1", "apiserver")]
 KUBELET, RUNTIME, PROXY = "kubelet/worker-1", "runtime/worker-1", "kube-proxy/worker-1"
 

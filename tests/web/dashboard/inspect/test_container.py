@@ -18,6 +18,8 @@ from tests.support.web.dashboard.demo import moment_of
 from tests.support.web.dashboard.scene import NOW, scene
 from tests.support.world import World
 
+pytestmark = pytest.mark.quick
+
 RUNNING = Container("app", "default/web", "worker-1", "ab12", "running", 0, "nginx", "nginx -g", age=75)
 ENDED = replace(RUNNING, state="exited", age=9, ended=(137, "OOMKilled"))
 

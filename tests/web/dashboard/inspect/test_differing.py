@@ -6,6 +6,8 @@ import pytest
 
 from core.terminal.kubectl.field_diff import differences
 
+pytestmark = pytest.mark.quick
+
 PAIRS: dict[str, tuple[Any, Any, list[tuple[str, Any, Any]]]] = {
     "the same": ({"a": [1, {"b": 2}]}, {"a": [1, {"b": 2}]}, []),
     "a field deep inside": ({"a": {"b": [{"c": 1}]}}, {"a": {"b": [{"c": 2}]}}, [("a.b[0].c", 1, 2)]),

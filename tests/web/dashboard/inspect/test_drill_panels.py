@@ -2,11 +2,15 @@
 
 from dataclasses import replace
 
+import pytest
+
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import EXPLANATIONS, INTERNALS, UNTIL_DEBRIEF
 from core.web.dashboard.inspect.drill_panels import drill_panel
 from core.web.dashboard.inspect.text_view.tables import tables
 from tests.support.web.dashboard.demo import working_world
+
+pytestmark = pytest.mark.quick
 
 
 def test_panels_and_the_text_view_say_what_is_withheld(db):

@@ -10,6 +10,8 @@ from core.web.dashboard.inspect.etcd.panel import etcd
 from tests.support.web.dashboard.scene import member, scene
 from tests.support.world import World
 
+pytestmark = pytest.mark.quick
+
 
 def whole(total: int) -> Group:
     return Group(total, SIZES[total - 1].quorum, True, "etcd-0", "all well", (), "etcd-7")

@@ -7,6 +7,8 @@ import pytest
 from core.web.dashboard.inspect.failing import failures_of, why_failed
 from tests.support.web.dashboard.scene import NOW, scene
 
+pytestmark = pytest.mark.quick
+
 
 def row(component: str, node: str = "", loop: str = "", key: str = "", keys: int = 0) -> dict[str, Any]:
     about = {"component": component, "node": node, "loop": loop, "key": key, "keys": keys}

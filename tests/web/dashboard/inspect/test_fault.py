@@ -17,6 +17,8 @@ from core.web.dashboard.inspect.panel import Act
 from tests.support.analysis.incidents.impact.spans import DEAD_NODE, ELECTED, span
 from tests.support.web.dashboard.scene import NOW, past, scene
 
+pytestmark = pytest.mark.quick
+
 WISH = "kill/node/worker-1"
 KILLED = Intervened("kill", "node/worker-1")
 

@@ -7,7 +7,7 @@ from core.web.dashboard.inspect.editor.panel import apply
 from tests.support.web.dashboard.demo import moment_of
 from tests.support.world import World
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 
 SERVER = 'ports = [81]\nmemory = "16Mi"\n\n[[responses]]\nbody = "Hello from $hostname\\n"\n'
 SCRIPT = 'script = "echo started; sleep 5; echo done"\n'

@@ -8,6 +8,8 @@ import pytest
 
 from core.web.dashboard.inspect.widgets.json import highlighted
 
+pytestmark = pytest.mark.quick
+
 LINES = {
     "a text": ({"cwd": "/"}, '<span class="key">&quot;cwd&quot;</span>: <span class="text">&quot;/&quot;</span>'),
     "a number": ({"uid": 7, "gid": 8}, '<span class="number">7</span>,'),

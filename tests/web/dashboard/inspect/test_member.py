@@ -12,6 +12,8 @@ from core.web.dashboard.inspect.member.facts import Entry, Group, Member, Peer
 from core.web.dashboard.inspect.member.panel import acts
 from tests.support.web.dashboard.scene import member, past, scene
 
+pytestmark = pytest.mark.quick
+
 WHOLE = Group(3, 2, has_quorum=True, leader="etcd-0")
 BROKEN = Group(3, 2, has_quorum=False, leader=None)
 OTHERS = ("etcd-1", "etcd-2")

@@ -21,6 +21,8 @@ from tests.support.builders import make_node, make_pod
 from tests.support.web.dashboard.demo import moment_of, working_world
 from tests.support.web.dashboard.scene import NOW, scene, stamp
 
+pytestmark = pytest.mark.quick
+
 MACHINE = Part("node/worker-1", "node", "worker-1", "running", 600)
 OFF = Unavailability(FailurePoint.MACHINE, "the machine worker-1", "stopped", 12)
 

@@ -5,6 +5,8 @@ import pytest
 from core.web.common.access.rights import Permission
 from core.web.dashboard.inspect.panel_access import why_not
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize("kind", ["sharing", "workers"])
 def test_a_panel_without_its_feature_says_what_it_needs(settings, kind):

@@ -17,6 +17,8 @@ from core.web.dashboard.inspect.pod.panel import pod as panel
 from tests.support.builders import make_pod
 from tests.support.web.dashboard.scene import NOW, scene, stamp
 
+pytestmark = pytest.mark.quick
+
 BRIEF = Brief("default/web", "web", "Running", "ok", "1/1", 0, "worker-1", "10.244.1.2")
 RUNNING = Pod(BRIEF, containers=(Container("app", state="running", is_ready=True),))
 ENDED = End(3, "Error", 20)

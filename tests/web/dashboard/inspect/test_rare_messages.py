@@ -14,6 +14,8 @@ from core.web.dashboard.inspect.workers.facts import Crew
 from core.web.dashboard.inspect.workers.words import killed
 from tests.support.web.dashboard.scene import scene, stamp
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("kind", "subject", "error"),

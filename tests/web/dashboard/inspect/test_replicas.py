@@ -1,9 +1,13 @@
 """Two schedulers: who leads, and what can be done to each."""
 
+import pytest
+
 from core.lib.kube.times import timestamp
 from core.web.dashboard.inspect.controller.panel import controllers
 from core.web.dashboard.inspect.scheduler.panel import scheduler
 from tests.support.web.dashboard.scene import NOW, scene
+
+pytestmark = pytest.mark.quick
 
 
 def lease(holder: str, age: float = 3) -> dict[str, object]:

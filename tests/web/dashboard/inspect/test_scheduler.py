@@ -11,6 +11,8 @@ from core.web.dashboard.inspect.silence import FailurePoint, Unavailability
 from tests.support.builders import make_pod
 from tests.support.web.dashboard.scene import NOW, past, scene
 
+pytestmark = pytest.mark.quick
+
 REFUSED = Decided("default/giant", message="0/3 nodes are available: 3 Insufficient cpu.")
 FAILURE = Failure("scheduler", "", "scheduler", "", 0, "KeyError", 7, 95, 33)
 

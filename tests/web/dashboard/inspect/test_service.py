@@ -13,6 +13,8 @@ from core.web.dashboard.inspect.service.panel import service, services
 from tests.support.builders import make_service, make_slice
 from tests.support.web.dashboard.scene import scene
 
+pytestmark = pytest.mark.quick
+
 UP, DOWN = (
     Endpoint("10.244.1.2", True, "default/web-1", "worker-1"),
     Endpoint("10.244.1.3", False, "default/web-2", "worker-1"),

@@ -9,7 +9,7 @@ from core.models import ViewLink
 from core.web.dashboard.inspect.sharing.panel import sharing
 from tests.support.world import World
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 
 
 def test_who_can_look_on(settings: Any) -> None:

@@ -8,6 +8,8 @@ from core.journal.events import QuorumChanged
 from core.web.dashboard.inspect.silence import FailurePoint, Unavailability, outage, stale, unavailability_of, why_deaf
 from tests.support.web.dashboard.scene import member, past, scene
 
+pytestmark = pytest.mark.quick
+
 CUT = ("node/worker-1", "apiserver")
 ALONE = [
     member("etcd-0", "leader", hears=["etcd-0"]),

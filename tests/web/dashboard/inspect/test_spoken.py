@@ -8,6 +8,8 @@ from django.template import Context, Template
 
 from core.web.dashboard.templatetags.formatting import ago, breakable, capitalized, clock, span
 
+pytestmark = pytest.mark.quick
+
 SPANS = json.loads(Path("tests/web/dashboard/spans.json").read_text())
 """The page says them alike: its own tests read the same file."""
 

@@ -1,7 +1,11 @@
 """Time as a strip, and things as pips."""
 
+import pytest
+
 from core.web.dashboard.inspect.widgets.pips import pips
 from core.web.dashboard.inspect.widgets.strips import HEIGHTS, Piece, strip, window_seconds
+
+pytestmark = pytest.mark.quick
 
 
 def test_what_was_before_is_cut_off_and_a_moment_can_still_be_seen() -> None:

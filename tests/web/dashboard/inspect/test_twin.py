@@ -13,6 +13,8 @@ from tests.support.web.dashboard.demo import working_world
 from tests.support.web.dashboard.scene import member, past, scene
 from tests.support.world import World
 
+pytestmark = pytest.mark.quick
+
 
 def test_nodes_are_machines_and_objects() -> None:
     objects = make_node("worker-1").obj(), make_node("ghost").obj(), make_pod("a").on("worker-1").obj()

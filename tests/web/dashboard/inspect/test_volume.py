@@ -12,6 +12,8 @@ from tests.support.builders import make_pod
 from tests.support.volumes import make_claim, make_class, make_volume
 from tests.support.web.dashboard.scene import scene, stamp
 
+pytestmark = pytest.mark.quick
+
 DISK = make_volume(
     "pvc-1",
     "1Gi",

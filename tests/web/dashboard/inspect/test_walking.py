@@ -13,6 +13,8 @@ from core.web.dashboard.inspect.packet.walking import thrown, walk
 from core.web.dashboard.inspect.widgets.chains import steps
 from tests.support.web.dashboard.demo import moment_of, working_world
 
+pytestmark = pytest.mark.quick
+
 SENT = Hop("worker-1", "pod eth0", "a sends", "a → b", pod="default/a")
 RULES = Hop("worker-1", "nat PREROUTING", "a rule", "a → c", dice=(Die(0.4, 0.25), Die(0.1, 0.333)))
 

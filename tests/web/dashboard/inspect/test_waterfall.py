@@ -13,6 +13,8 @@ from core.simulator.engine.nodes.request_examples import RequestExamples
 from core.web.dashboard.inspect.waterfall import example_links, waterfall
 from tests.support.web.dashboard.scene import NOW, scene
 
+pytestmark = pytest.mark.quick
+
 
 def request(seconds, status=200, spans=(("cpu", 0, 1000, {}),), time=NOW, weight=1):
     return Exchange(time, "", "default/web-0", "default/web", "answered", status, seconds, weight, spans=spans)

@@ -16,6 +16,8 @@ from tests.support.builders import Builder, make_pod
 from tests.support.kubernetes.controllers.stage import LABELS, template
 from tests.support.web.dashboard.scene import scene, stamp
 
+pytestmark = pytest.mark.quick
+
 WEB = Workload("deployments.apps", "Deployment", "default/web", want=3, have=3, ready=3, updated=3)
 JOB = replace(WEB, resource="jobs.batch", kind="Job")
 NIGHTLY = Workload("cronjobs.batch", "CronJob", "default/nightly", schedule="0 3 * * *")

@@ -4,6 +4,8 @@ import pytest
 
 from core.web.dashboard.manual.rendering import render_page
 
+pytestmark = pytest.mark.quick
+
 
 def html(markdown: str, source: str = "docs/page.md") -> str:
     return render_page(markdown, source).html.strip().removeprefix("<p>").removesuffix("</p>")

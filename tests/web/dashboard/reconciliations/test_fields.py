@@ -4,6 +4,8 @@ import pytest
 
 from core.web.dashboard.reconciliations.writes import ChangedField
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("path", "old", "text"),

@@ -5,6 +5,8 @@ import pytest
 from core.web.dashboard.views.miniature import NODES_MAX, Tile, disc, miniature, ring, tile
 from tests.support.web.dashboard.scene import member
 
+pytestmark = pytest.mark.quick
+
 LOOKS = {
     "leader": (member("etcd-0", "leader"), "leader", "L"),
     "learner": (member("etcd-0", "learner"), "learner", "∅"),

@@ -11,6 +11,8 @@ from core.lib.kube.objects import Obj
 from core.lib.kube.wellknown import MIRROR
 from tests.support.lib.apimachinery.validation.table import GONE, Table, changed, container, pod, rows, updated
 
+pytestmark = pytest.mark.quick
+
 C = "spec.containers[0]"
 SUB, LABEL, QUALIFIED, VALUE = formats.SUBDOMAIN, formats.LABEL, formats.QUALIFIED, formats.VALUE
 

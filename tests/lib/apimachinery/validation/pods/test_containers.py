@@ -2,9 +2,13 @@
 
 from typing import Any
 
+import pytest
+
 from core.lib.apimachinery import formats
 from core.lib.kube.objects import Obj
 from tests.support.lib.apimachinery.validation.table import Table, cases, changed, container, created, pod
+
+pytestmark = pytest.mark.quick
 
 C = "spec.containers[0]"
 PULL = '"Always", "IfNotPresent", "Never"'

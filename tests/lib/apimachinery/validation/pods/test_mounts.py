@@ -2,8 +2,12 @@
 
 from typing import Any
 
+import pytest
+
 from core.lib.kube.objects import Obj
 from tests.support.lib.apimachinery.validation.table import Table, cases, changed, created, pod
+
+pytestmark = pytest.mark.quick
 
 C = "spec.containers[0]"
 

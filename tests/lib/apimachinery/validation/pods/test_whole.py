@@ -2,9 +2,13 @@
 
 from typing import Any
 
+import pytest
+
 from core.lib.apimachinery import formats
 from core.lib.kube.objects import Obj
 from tests.support.lib.apimachinery.validation.table import Table, cases, changed, created, pod
+
+pytestmark = pytest.mark.quick
 
 SUB, LABEL, QUALIFIED, VALUE = formats.SUBDOMAIN, formats.LABEL, formats.QUALIFIED, formats.VALUE
 REST: Table = {
