@@ -110,10 +110,10 @@ check: setup ## run lint and all tests except the soak, as CI does
 
 test-rest: test-tools $(JS_CHECKS)
 	@$(PYTEST) $(BY_FILE) -m "(not quick or system) and not soak"
-	@$(PY) -m tests.support.system.recordings
 
 soak: test-tools $(JS_CHECKS) $(if $(TESTS),,histories) ## run more seeds, sizes and sweeps (TESTS=path); takes hours
 	@$(PYTEST) --dist worksteal -m soak $(TESTS)
+	@$(PY) -m tests.support.system.recordings
 
 test-tools: node
 	@$(PY) -m tests.support.tools.install

@@ -251,7 +251,7 @@ PHRASES = {
     ],
     "test_the_story_adds_what_the_status_omits[steps10-less data in memory]": ["a string of the shell can hold"],
     "test_the_story_names_the_mistake[steps4-no internet access-Correct the command]": ["The last error in its log: “"],
-    "test_the_story_names_the_mistake[steps7-team=a:NoSchedule-Found instead]": [
+    "test_the_story_names_the_mistake[steps10-team=a:NoSchedule-Found instead]": [
         "Add a toleration with the taint's key, value and effect, or"
     ],
     "test_the_story_adds_what_the_status_omits[steps8-volumeClaimTemplates[0].spec.storageClassName]": [

@@ -8,7 +8,7 @@ from tests.support.system import recordings
 
 
 def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> pytest.Module | None:
-    """Collect the replay if the recordings are present. Otherwise `make check` reports that it did not run."""
+    """Collect the replay if the recordings are present. Otherwise `make soak` reports that it did not run."""
     if file_path.name == "replay.py" and recordings.are_there():
         module: pytest.Module = pytest.Module.from_parent(parent, path=file_path)
         return module
