@@ -11,6 +11,7 @@ const PRESS_MAX = 10_000; // milliseconds, in case the browser reports no releas
 let pressed = null;
 /** @type {((value?: unknown) => void)[]} */
 const waiting = [];
+let pointer = 0;
 let timer = 0;
 
 /** @type {(region: unknown) => boolean} */
@@ -28,11 +29,17 @@ function endAfter(delay) {
 }
 
 /** @param {PointerEvent} event */
-function begin({ target, button }) {
+function begin({ target, button, pointerId }) {
   const control = target instanceof Element && button === 0 ? target.closest(CONTROL) : null;
   if (!control) return;
   pressed = control;
+  pointer = pointerId;
   endAfter(PRESS_MAX);
+}
+
+/** @param {PointerEvent} event Another finger may lift while the press goes on. */
+function release({ type, pointerId }) {
+  if (pointerId === pointer) endAfter(type === 'pointerup' ? CLICK_WITHIN : 0);
 }
 
 /** @param {any} ctx The request stays open while its response waits, so htmx keeps the order of the responses. */
@@ -48,7 +55,8 @@ function delayResponse(ctx) {
 }
 
 addEventListener('pointerdown', begin, true);
-addEventListener('pointerup', () => endAfter(CLICK_WITHIN), true);
+addEventListener('pointerup', release, true);
+addEventListener('pointercancel', release, true);
 // The timer lets the click submit its form first.
-for (const type of ['click', 'pointercancel', 'contextmenu']) addEventListener(type, () => endAfter(0), true);
+for (const type of ['click', 'contextmenu']) addEventListener(type, () => endAfter(0), true);
 on('htmx:before:response', ({ ctx }) => delayResponse(ctx));

@@ -23,7 +23,6 @@ import { bindParts } from './parts/controls.js';
 import { Past } from './past.js';
 import { Picture } from './picture.js';
 import { Play } from './play.js';
-import './presses.js';
 import { Player } from './reconciliations/player.js';
 import { recordedState } from './recorded-state.js';
 import { Relations } from './relations.js';
