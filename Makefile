@@ -111,9 +111,13 @@ check: setup ## run lint and all tests except the soak, as CI does
 test-rest: test-tools $(JS_CHECKS)
 	@$(PYTEST) $(BY_FILE) -m "(not quick or system) and not soak"
 
-soak: test-tools $(JS_CHECKS) $(if $(TESTS),,histories) ## run more seeds, sizes and sweeps (TESTS=path); takes hours
-	@$(PYTEST) --dist worksteal -m soak $(TESTS)
+# pytest exits with 5 if the path has no test with that marker.
+soak: test-tools $(JS_CHECKS) ## run more seeds, sizes and sweeps (TESTS=path); takes hours
 	@$(PY) -m tests.support.system.recordings
+	@$(PYTEST) --dist worksteal -m soak $(TESTS); status=$$?; \
+	  if [ $$status = 5 ]; then echo "The soak has no test there."; status=0; fi; \
+	  $(if $(TESTS),,$(PY) -m tests.support.histories || status=$$?;) \
+	  exit $$status
 
 test-tools: node
 	@$(PY) -m tests.support.tools.install

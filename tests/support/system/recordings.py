@@ -1,6 +1,6 @@
 """Where the recorded responses of a real API server are. They are not part of this repository.
 
-`make soak` ends by running this module, so that a passing run does not seem to include a replay that it left out.
+`make soak` starts by running this module, so that a passing run does not seem to include a replay that it left out.
 """
 
 import os
