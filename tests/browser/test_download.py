@@ -10,7 +10,7 @@ from tests.support.site.play import deferred_part_of, play_folder
 from tests.support.web.dashboard.fixtures import browser
 
 __all__ = ["browser", "host", "play_folder", "tab"]
-pytestmark = [pytest.mark.system, pytest.mark.soak]
+pytestmark = pytest.mark.system
 
 FIRST_STEP = "From Docker to Kubernetes"
 FETCH_MANUAL = "fetch('app/manual/').then((response) => (window.manualStatus = response.status)) && null"
@@ -21,6 +21,7 @@ def deferred(host) -> list[str]:
     return [part["name"] for part in json.loads((host.folder / "manifest.json").read_bytes())["deferred"]]
 
 
+@pytest.mark.soak
 def test_a_lab_starts_with_few_requests_and_stores_the_deferred_parts_afterward(tab, host, deferred):
     requests, reads = [], []
     tab.page.on("request", lambda request: request.frame != tab.page.main_frame and requests.append(request.url))

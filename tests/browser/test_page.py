@@ -298,7 +298,6 @@ def test_failures_of_the_storage_the_worker_and_the_save_keep_the_work(tab):
     tab.expect_note()
 
 
-@pytest.mark.soak
 def test_links_open_a_drill_with_its_check_and_a_demo(tab):
     tab.page.goto("#drill=service-unreachable")
     tab.frame.locator("#drill-check").click()

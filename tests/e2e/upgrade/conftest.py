@@ -140,8 +140,11 @@ def migrated_database(release, migrated, tmp_path, django_db_blocker, settings):
 
 @pytest.fixture
 def database(release, upgraded, tmp_path, django_db_blocker, settings):
-    """A private copy of the database of `release`, after the whole upgrade. Its tests share the data folder."""
+    """A private copy of the database of `release` and of its data folder, after the whole upgrade."""
     with django_db_blocker.unblock():
-        settings.DATA_DIR = upgraded(as_stored(release))
-        with private_copy(settings.DATA_DIR / DATABASE, tmp_path):
+        shared = upgraded(as_stored(release))
+        settings.DATA_DIR = shutil.copytree(
+            shared, tmp_path / "upgraded", ignore=shutil.ignore_patterns(f"{DATABASE}*")
+        )
+        with private_copy(shared / DATABASE, tmp_path):
             yield

@@ -12,7 +12,6 @@ from core.lib.instance.progress import Progress
 from core.models import AssignmentWork, Course, TotalChange, UpgradeStep
 from core.teaching.upgrade import course_totals, missing_scores
 from core.teaching.upgrade.steps import run_pending_steps
-from tests.support.soak import sweep
 from tests.support.upgrade.clusters import FIXTURES
 from tests.support.wall_clock import stop_wall_clock
 
@@ -65,7 +64,7 @@ def stored_points():
     return list(AssignmentWork.objects.order_by("pk").values_list(*fields))
 
 
-@pytest.mark.parametrize("release", [*CHANGED, *sweep(BACKUPS, ["aea12f78-backup.zip"])])
+@pytest.mark.parametrize("release", [*CHANGED, *BACKUPS])
 def test_the_points_stay_and_the_history_has_each_changed_total(release):
     points, expected = stored_points(), CHANGED[release.removesuffix("-backup.zip")]
     upgrade()

@@ -8,6 +8,7 @@ import pytest
 from django.core.management import call_command
 from django.utils import timezone
 
+from tests.support.soak import sweep
 from tests.support.upgrade.clusters import FIXTURES
 from tests.support.upgrade.databases import default_database
 from tests.support.upgrade.migrating import Stored, migrate_together
@@ -21,8 +22,7 @@ def core_tables(path):
         return sorted(statement for statement in database.iterdump() if '"core_' in statement)
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("release", RELEASES)
+@pytest.mark.parametrize("release", sweep(RELEASES, checked=["7cd8a73a"]))
 def test_the_command_gives_the_same_tables_and_rows(release, tmp_path, django_db_blocker, monkeypatch):
     monkeypatch.setattr(timezone, "now", lambda: NOW)
     alone, first, second = (tmp_path / f"{name}.sqlite3" for name in ("alone", "first", "second"))

@@ -28,7 +28,6 @@ from core.teaching.labs.views import session_of
 from core.teaching.runs.submissions import Origin, create_submission, read_submission
 from tests.support.linux.programs.node.shell import on_workstation
 from tests.support.simulator.engine.credentials import opens, secret_token, world
-from tests.support.soak import in_soak, sweep
 from tests.support.world import World
 
 __all__ = ["world"]  # fixtures
@@ -90,15 +89,15 @@ def test_a_copy_gets_its_own_service_account_token(world, how):
     assert (opens(copy, token), opens(copy, new)) == (False, how != "file")
 
 
-@pytest.mark.parametrize("how", sweep(COPIES, checked=["fork", "import"]))
-@pytest.mark.parametrize("is_instructor", [False, in_soak(True)])
+@pytest.mark.parametrize("how", COPIES)
+@pytest.mark.parametrize("is_instructor", [False, True])
 def test_a_copy_lacks_the_token_of_a_kubeconfig(world, how, is_instructor):
     token = issue_token(world.cluster, "ada", [], WallClock().wall(), is_instructor=is_instructor).encode()
     _, (new,) = through_encodings(world, token, how)
     assert (opens(world.cluster, token), opens(world.cluster, new)) == (True, False)
 
 
-@pytest.mark.parametrize("how", sweep(COPIES, checked=["fork", "import"]))
+@pytest.mark.parametrize("how", COPIES)
 def test_a_copy_lacks_the_signature_of_a_client_certificate(world, how, settings):
     builder = x509.CertificateSigningRequestBuilder(x509.Name.from_rfc4514_string("CN=ada"))
     request = builder.sign(ec.generate_private_key(ec.SECP256R1()), hashes.SHA256())
@@ -113,7 +112,7 @@ def test_a_copy_lacks_the_signature_of_a_client_certificate(world, how, settings
     assert stored_object(copy.pk, "configmaps", "default", "serving")["data"] == serving
 
 
-@pytest.mark.parametrize("how", sweep(COPIES, checked=["fork", "import"]))
+@pytest.mark.parametrize("how", COPIES)
 def test_history_variables_files_and_logs_lack_the_token(world, how):
     token = secret_token(world.cluster)
     script = f"""kubectl create configmap gone --from-literal=t={token.decode()} && kubectl delete configmap gone &&

@@ -22,7 +22,7 @@ from tests.support.teaching.campus.browser_steps import (
 from tests.support.teaching.campus.platform import running_platform
 from tests.support.teaching.classroom.buttons import press
 
-pytestmark = [pytest.mark.system, pytest.mark.soak]
+pytestmark = pytest.mark.system
 
 
 def assign_exam(owner):

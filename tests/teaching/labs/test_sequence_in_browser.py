@@ -270,7 +270,6 @@ def test_a_held_response_swallows_no_hint_and_does_not_undo_a_skip(learner: Lear
     assert learner.page.locator("body").get_attribute("data-sequence") is None
 
 
-@pytest.mark.soak
 def test_a_tick_waits_while_a_button_is_pressed(learner: Learner) -> None:
     learner.stall_the_diagram()
     learner.while_watching(PRESS_AND_RELEASE_THE_RESPONSE)

@@ -47,6 +47,7 @@ def features(folder: Path) -> set[str]:
 
 @pytest.mark.quick
 def test_walked_labs_use_every_feature_of_the_catalogue() -> None:
+    """The soak walks each of these labs with its own device."""
     assert {each for name in WALKED for each in features(CATALOGUE / name)} == set().union(*map(features, LABS))
     assert set(WALKED.values()) == {Finger, Keys, Mouse}
 

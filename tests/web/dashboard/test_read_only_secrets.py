@@ -39,7 +39,6 @@ from core.web.dashboard.recording.page import content_of
 from core.web.dashboard.recording.period import period_of
 from core.web.dashboard.routing import SOCKETS, websocket_application
 from tests.support.readers.readers import CLUSTER_ROUTES, LINK
-from tests.support.soak import in_soak
 from tests.support.teaching.classroom.people import address_of, allow_embedding, student_in
 from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.web.dashboard import hand
@@ -166,7 +165,7 @@ def addresses(view):
         yield from (f"reconciliation.json?follow={path}&index={index}&snapshot" for index in (0, 2, 50))
 
 
-@pytest.mark.parametrize("time", ["", in_soak("&at=34")])
+@pytest.mark.parametrize("time", ["", "&at=34"])
 def test_no_route_has_a_value(world, time):
     visitor = Visitor(world)
     pages = {path: visitor.get(path + time) for path in addresses(view_of(world))}

@@ -2,7 +2,6 @@
 
 import re
 
-import pytest
 from playwright.sync_api import Browser, Locator, Page, expect
 
 from tests.support.machine import Machine
@@ -102,7 +101,6 @@ def kill_the_leader(learner: Learner) -> None:
     learner.hear("The cluster still works.")
 
 
-@pytest.mark.soak
 def test_the_first_lab_needs_only_keys_and_announcements(empty_machine: Machine, browser: Browser):
     with browser.new_page(**Keys.context) as page:
         learner = Learner(page)

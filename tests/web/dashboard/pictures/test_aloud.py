@@ -390,7 +390,6 @@ def test_two_endings_home_and_a_script(visit: Visit) -> None:
     one.judge("labs/showing.html")
 
 
-@pytest.mark.soak
 def test_the_console_of_a_live_drill(visit: Visit) -> None:
     teacher, student = visit("laptop"), visit("phone")
     teacher.page.goto("live-drills/new")
