@@ -23,6 +23,7 @@ from core.teaching.drills.verdict import Check
 from core.teaching.runs.result import lab_of
 from core.teaching.scripts.virtual_cluster import VirtualCluster, state_of
 from core.teaching.upgrade.demo_conversion import convert_demo
+from tests.support.soak import in_soak
 from tests.support.upgrade.clusters import FIXTURES
 from tests.support.wall_clock import stop_wall_clock
 
@@ -150,7 +151,7 @@ def test_the_run_of_a_converted_script_offers_a_new_start(release, monkeypatch):
     assert "Start the new version" in Client().get("/clusters/rollout/showing/").text
 
 
-@pytest.mark.parametrize("release", ["209844bf", "7cd8a73a"])
+@pytest.mark.parametrize("release", [in_soak("209844bf"), "7cd8a73a"])
 def test_with_its_released_script_the_demo_goes_back_and_plays_to_its_end(release, monkeypatch):
     released = replace(read_script(FIXTURES / f"{release}-rollout.txt"), name="rollout")
     monkeypatch.setattr("core.teaching.demos.script_registry.demo_scripts", lambda: (released,))

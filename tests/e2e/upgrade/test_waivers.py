@@ -29,6 +29,7 @@ from core.teaching.exercise_format.loading.registry import (
 from core.teaching.runs.grading import grade
 from core.teaching.scripts import checks
 from core.terminal.kits.storage import store
+from tests.support.soak import in_soak
 from tests.support.teaching.classroom.assignments import GOAL, QUESTION, Assigned
 from tests.support.teaching.classroom.shared_results import use_data_folder
 from tests.support.teaching.labs.custom_lab import CARD
@@ -104,7 +105,7 @@ def test_the_teacher_sees_the_step_and_a_student_gets_its_points():
     assert [row.points for row in graded.rows] == [3, 0, 0]
 
 
-@pytest.mark.parametrize(("has_worked", "is_closed"), [(True, False), (False, False), (False, True)])
+@pytest.mark.parametrize(("has_worked", "is_closed"), [(True, False), in_soak(False, False), in_soak(False, True)])
 def test_earlier_work_gets_the_points_only_if_it_continues_after_the_upgrade(has_worked, is_closed):
     upload_lab()
     work = Assigned()
@@ -148,6 +149,7 @@ def test_a_lab_whose_objects_are_refused_opens_and_gives_its_points():
     assert work.exported() == ("10", "10", "handed in")
 
 
+@pytest.mark.soak
 def test_a_lab_without_a_solution_is_reported_and_one_that_passes_is_not():
     upload_lab(QUESTION, solution="")
     write_upload({"lab.yaml": CARD, "lesson.md": QUESTION, "solution.txt": "> answer etcd\n"}, folder="other")
@@ -169,6 +171,7 @@ def test_a_corrected_upload_has_no_waiver():
     assert STEP_NOTICE not in work.browser.get(work.open()).text
 
 
+@pytest.mark.soak
 def test_a_broken_upload_that_is_assigned_after_the_upgrade_is_waived():
     upload_lab(LESSON)
     upgrade()
@@ -179,7 +182,7 @@ def test_a_broken_upload_that_is_assigned_after_the_upgrade_is_waived():
     assert ExerciseProof.objects.get(course=Course.objects.get()).waived_steps == {"Never"}
 
 
-@pytest.mark.parametrize(("old", "new", "is_broken"), [("Which?", "Which one?", True), ("== 99", "< 99", False)])
+@pytest.mark.parametrize(("old", "new", "is_broken"), [in_soak("Which?", "Which one?", True), ("== 99", "< 99", False)])
 def test_an_edited_lab_is_proven_again(old, new, is_broken):
     lesson = LESSON.replace("'false'", "'objects.pods.size() == 99'")
     upload_lab(lesson)
@@ -220,6 +223,7 @@ def test_only_an_impossible_step_is_waived(lesson, solution, failures):
     assert summary(prove_lab(upload_lab(lesson, solution))) == failures
 
 
+@pytest.mark.soak
 def test_a_waived_step_does_not_ask_for_its_failed_set_up():
     upload_lab(QUESTION + BAD_SETUP, "> answer etcd\n> next\n> kill scheduler\n")
     work = Assigned()
@@ -234,7 +238,7 @@ def test_a_waived_step_does_not_ask_for_its_failed_set_up():
 
 
 @pytest.mark.parametrize(
-    ("old", "new"), [("", ""), ("> run 10s", "> kubectl get pod missing")], ids=["leniency", "set-up"]
+    ("old", "new"), [in_soak("", ""), ("> run 10s", "> kubectl get pod missing")], ids=["leniency", "set-up"]
 )
 def test_a_drill_that_no_longer_works_gives_its_points(old, new):
     upload_drill(old, new)
@@ -260,6 +264,7 @@ def test_a_drill_without_its_symptom_is_waived_as_a_whole():
     assert summary(outcome) == [("cause", "scripts.txt:18", True), ("repair", "scripts.txt:18", True)]
 
 
+@pytest.mark.soak
 def test_built_in_exercises_pass():
     assert prove_lab(current_folders(["basics-deployments"])["basics-deployments"]) == Outcome()
     assert prove_lab(pinned_folders("4cfee4b9")["why-three"]) == Outcome()
@@ -267,7 +272,7 @@ def test_built_in_exercises_pass():
     assert prove_game_day(list_exercises(GAME_DAYS, "")[0]) == Outcome()
 
 
-@pytest.mark.parametrize("when", ["before the upgrade", "before the proof", "after the proof"])
+@pytest.mark.parametrize("when", ["before the upgrade", in_soak("before the proof"), in_soak("after the proof")])
 def test_an_exam_gives_the_points_of_a_task_that_cannot_be_set_up(when):
     upload_drill("> run 10s", "> kubectl get pod missing")
     work = Assigned("drill/mine")
@@ -288,6 +293,7 @@ def test_an_exam_gives_the_points_of_a_task_that_cannot_be_set_up(when):
     assert AssignmentWork.objects.get().points == (0 if when == "before the upgrade" else maximum)
 
 
+@pytest.mark.soak
 def test_a_game_day_whose_objects_are_refused_opens_and_gives_its_points():
     folder = shutil.copytree(list_exercises(GAME_DAYS, "")[0], uploads_folder() / "own" / "mine")
     card = re.sub(r"(?m)^release:.*\n", "", (folder / "lab.yaml").read_text())
@@ -305,6 +311,7 @@ def test_a_game_day_whose_objects_are_refused_opens_and_gives_its_points():
 SUCCEEDS = "> kubectl run once --restart=Never --image={} --command -- sh -c '{}'\n> run 20s\n> next\n"
 
 
+@pytest.mark.soak
 def test_each_class_is_proven_with_its_own_images():
     upload_lab(SLOW + QUESTION, SUCCEEDS.format("example.com/shop:v1", 'test -n "$GREETING"') + "> answer etcd\n")
     work = Assigned()
@@ -324,6 +331,7 @@ def test_each_class_is_proven_with_its_own_images():
     assert "without the images and the kit of a class" in work.teacher.get(reverse("own-labs")).text
 
 
+@pytest.mark.soak
 def test_a_pod_downloads_from_the_kit_of_the_class():
     upload_lab(SLOW + QUESTION, SUCCEEDS.format("busybox", "wget -O- https://example.com/one.yaml") + "> answer etcd\n")
     Assigned()
@@ -344,18 +352,21 @@ def with_kit():
     return ClassContent.of(course)
 
 
+@pytest.mark.soak
 def test_a_solution_that_needs_the_kit_waives_nothing(with_kit):
     assert prove_lab(upload_lab(NEVER, DOWNLOAD), with_kit) == unproven(NEEDS_KIT)
     without_kit = prove_lab(upload_lab(NEVER, DOWNLOAD.replace("example.com", "other.test")), with_kit)
     assert summary(without_kit) == [("Never", "solution.txt:1", True)]
 
 
+@pytest.mark.soak
 def test_a_repair_that_needs_the_kit_waives_nothing(with_kit):
     scripts = upload_drill() / "scripts.txt"
     scripts.write_text(re.sub(r"(?m)^== *repair.*\n", rf"\g<0>{DOWNLOAD}", scripts.read_text()))
     assert prove_variant(scripts.parent, 1, with_kit) == unproven(NEEDS_KIT)
 
 
+@pytest.mark.soak
 def test_a_design_that_needs_the_kit_waives_nothing(with_kit):
     folder = shutil.copytree(list_exercises(GAME_DAYS, "")[0], uploads_folder() / "own" / "mine")
     (folder / "designs.txt").write_text(f"== meets: from the kit\n{DOWNLOAD}")
@@ -376,7 +387,9 @@ def test_an_unreadable_run_blocks_no_proof():
     assert set(ExerciseProof.objects.values_list("exercise", "state")) == {("mine", "done"), ("other", "done")}
 
 
-@pytest.mark.parametrize(("scale", "points"), [({}, "5"), ({"Never": 3, "Name it": 5}, "8")], ids=["own", "pinned"])
+@pytest.mark.parametrize(
+    ("scale", "points"), [in_soak({}, "5"), ({"Never": 3, "Name it": 5}, "8")], ids=["own", "pinned"]
+)
 def test_a_step_that_no_longer_loads_costs_no_points(scale, points):
     upload_lab(NEVER.replace("'false'", "'('") + QUESTION, "> next\n> answer etcd\n")
     work = Assigned()

@@ -111,6 +111,7 @@ def reopen_while_the_task_is_open(teacher, student, exam, review):
     expect(timer).not_to_have_text(timer.inner_text())
 
 
+@pytest.mark.soak
 def test_a_correction_of_the_graded_work_arrives_everywhere_and_is_not_late():
     server = Machine("--no-demo", environment={"CLUSTER_VIZ_HOSTS": "class.example"})
     url = f"http://127.0.0.1:{server.port}"

@@ -1,7 +1,4 @@
-"""An exam with two instructors, extra time, a crash and a corrected grade, from the platform's launch to its scores.
-
-`make check` has a graded exam in `test_correction_in_browser.py`, and a crash during an exam in `classes/test_term.py`.
-"""
+"""An exam with two instructors, extra time, a crash and a corrected grade, from the platform's launch to its scores."""
 
 import pytest
 from playwright.sync_api import expect

@@ -118,6 +118,7 @@ def test_students_and_an_instructor_log_in_through_the_provider(server, browser,
     expect(elsewhere).to_have_url(f"{server.url}/class/")
 
 
+@pytest.mark.soak
 def test_a_launch_opens_the_lab_and_a_worker_returns_its_score(server, browser, teacher):
     with running_platform(server.url, Moodle) as platform:
         server.manage(*platform.registration)

@@ -101,6 +101,7 @@ def test_scores_wait_for_a_platform_that_is_down(platform, exam):
     assert platform.points() == dict.fromkeys(("u1", "u2"), (None, None))
 
 
+@pytest.mark.soak
 def test_a_slow_or_failing_gradebook_does_not_hold_back_queued_scores(platform, exam, monkeypatch, wall_clock):
     launch(platform, exam)
     platform.is_down = True
@@ -117,6 +118,7 @@ def test_a_slow_or_failing_gradebook_does_not_hold_back_queued_scores(platform, 
     assert platform.points() == {"u1": (5, 8)}
 
 
+@pytest.mark.soak
 def test_a_platform_whose_clock_is_behind_takes_scores(platform, exam, wall_clock):
     launch(platform, exam)
     wall_clock.advance(25)

@@ -44,6 +44,7 @@ def test_the_recipe_delivers_a_score_and_needs_each_of_its_settings(platform, ex
         trial(platform, exam)
 
 
+@pytest.mark.soak
 def test_the_key_on_the_page_repairs_a_blocked_keyset(platform, exam):
     platform.settings["Public key type"], platform.keyset_url = "Keyset URL", "https://class.example/keys"
     assert "The link works" in trial(platform, exam)
@@ -62,6 +63,7 @@ def test_the_key_on_the_page_repairs_a_blocked_keyset(platform, exam):
     assert "RSA key" not in campus(exam)
 
 
+@pytest.mark.soak
 def test_a_refused_score_names_its_request_and_remedy(platform, exam):
     launch(platform, exam)
     for status, remedy in {

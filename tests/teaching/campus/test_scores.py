@@ -8,6 +8,7 @@ from django.utils.http import http_date
 from core.models import Assignment, AssignmentWork, Enrollment, IdentityProvider
 from core.teaching.campus import outbox
 from core.teaching.classes.student_work import runs
+from tests.support.soak import in_soak
 from tests.support.teaching.campus.launches import launch
 from tests.support.teaching.campus.modes import Canvas, Moodle
 from tests.support.teaching.campus.platform import Refused
@@ -53,7 +54,7 @@ def page(exam, **form):
     return (Client().post(url, form, follow=True) if form else Client().get(url)).text
 
 
-@pytest.mark.parametrize(("mode", "allowed"), [(Canvas, None), (Canvas, 1), (Moodle, None)])
+@pytest.mark.parametrize(("mode", "allowed"), [in_soak(Canvas, None), (Canvas, 1), in_soak(Moodle, None)])
 def test_no_change_of_a_grade_is_late_or_uses_an_attempt(platform, exam, send, mode, allowed):
     platform.allowed_attempts = allowed
     assert send((EARLY, 5)) == (5, 8)
@@ -79,6 +80,7 @@ def test_canvas_and_the_gradebook_agree_on_what_is_late(platform, send):
     assert (platform.submitted, platform.attempts) == ({"u1": LATE}, {"u1": 2})
 
 
+@pytest.mark.soak
 def test_a_hand_in_beyond_the_allowed_attempts_delivers_its_points_with_a_notice(platform, exam, send):
     platform.allowed_attempts = 1
     send((EARLY, 5))
@@ -101,6 +103,7 @@ def test_a_score_from_an_earlier_release_gets_its_date_only_when_it_is_sent_agai
     assert (send(), platform.late()) == ((5, 8), set())
 
 
+@pytest.mark.soak
 def test_a_new_grade_column_gets_the_submission_again(platform, exam, send):
     send((EARLY, 5))
     platform.submitted.clear()
@@ -124,7 +127,7 @@ def test_our_clock_may_be_a_minute_ahead_and_a_refusal_shows_its_reason(platform
 
 @pytest.mark.parametrize(
     ("header", "pause"),
-    [("600", 600), ("date", 600), ("9" * 400, 3600), ("soon", 60)],
+    [("600", 600), in_soak("date", 600), in_soak("9" * 400, 3600), in_soak("soon", 60)],
     ids=lambda value: str(value)[:4],
 )
 def test_a_rate_limit_pauses_all_scores(platform, exam, send, wall_clock, header, pause):

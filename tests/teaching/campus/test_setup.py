@@ -16,6 +16,7 @@ pytestmark = [pytest.mark.system, pytest.mark.django_db(transaction=True)]
 SUBJECT = "0b6f3c1e-52a7-4c0e-9d55-7e1f2a3b4c5d"
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("mode", [Canvas])
 def test_a_trial_launch_names_what_is_missing(platform, exam):
     assert "The link works" in trial(platform, exam)
@@ -43,6 +44,7 @@ def test_a_frame_can_show_a_refusal():
     assert Client().get(url)["X-Frame-Options"] == "DENY"
 
 
+@pytest.mark.soak
 def test_a_later_launch_supplies_a_missing_name(platform, exam):
     launch(platform, exam, SUBJECT, name="")
     placeholder = Enrollment.objects.get().name

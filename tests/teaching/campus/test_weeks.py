@@ -11,6 +11,7 @@ from core.teaching.campus.lti import CLAIM, assignment_key
 from core.teaching.classes.assigning import assignments
 from core.teaching.classes.enrollment import personal_data
 from core.teaching.classes.grading import scores, week_grades
+from tests.support.soak import in_soak
 from tests.support.teaching.campus.launches import LAUNCH, begin, grade, launch, run_round, trial
 from tests.support.teaching.campus.modes import Canvas, Moodle
 from tests.support.teaching.classroom.assignments import Assigned, folder, in_hours
@@ -40,12 +41,14 @@ def listed(exam):
     return re.findall(r'data-copy="assignment=(.+?)"', Client().get(f"/class/{exam.code}/campus/").text)
 
 
+@pytest.mark.soak
 def test_the_course_with_one_exam_has_13_links(platform, exam):
     Client().post(f"/class/{exam.code}/assignments/topics", {"topic": "all", "start": "2030-01-07"})
     assert len(listed(exam)) == 13
     assert listed(exam) == [assignment_key(each) for each in (*exam.course.weeks.order_by("number"), exam)]
 
 
+@pytest.mark.soak
 def test_a_link_opens_its_week(platform, exam, week):
     browser, form = begin(platform, week)
     assert browser.post(LAUNCH, form, follow=True).redirect_chain[-1][0] == week_grades.student_url(week)
@@ -54,7 +57,7 @@ def test_a_link_opens_its_week(platform, exam, week):
         assert "names no assignment" in trial(platform, week, changes={f"{CLAIM}custom": {"assignment": key}})
 
 
-@pytest.mark.parametrize("mode", [Canvas, Moodle])
+@pytest.mark.parametrize("mode", [Canvas, in_soak(Moodle)])
 def test_a_skipped_week_is_0_without_a_submission_until_it_is_extended_or_excused(platform, week, wall_clock):
     launch(platform, week)
     url = f"/class/{week.course.code}/students/{Enrollment.objects.get().pk}/weeks/{week.pk}/"
@@ -70,6 +73,7 @@ def test_a_skipped_week_is_0_without_a_submission_until_it_is_extended_or_excuse
         assert (platform.points()["u1"][0], platform.submitted) == (points, {})
 
 
+@pytest.mark.soak
 def test_a_week_has_the_sum_and_the_time_of_its_last_point(platform, week):
     Course.objects.update(is_weighted=False)
     first, second = week.assignments.all()
@@ -87,6 +91,7 @@ def test_a_week_has_the_sum_and_the_time_of_its_last_point(platform, week):
     assert platform.points() == {"u1": (None, None)}
 
 
+@pytest.mark.soak
 def test_a_link_to_one_exercise_of_a_week_keeps_its_grade(platform, exam, week):
     first, second = week.assignments.all()
     launch(platform, week)

@@ -15,6 +15,7 @@ from core.teaching.exercise_format.loading.registry import lab_named
 from core.teaching.labs.step_state import announced_faults
 from core.teaching.runs.result import lab_of
 from core.teaching.scripts.virtual_cluster import VirtualCluster
+from tests.support.soak import sweep
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.classroom.graded_labs import begun, goals, play, with_goals
 from tests.support.teaching.labs.drills.runs import NAME, broken_cluster, learner  # noqa: F401
@@ -175,7 +176,7 @@ def schedule(cluster, fault, now, duration):
     timed_faults.schedule(row, lambda _: now)
 
 
-@pytest.mark.parametrize("fault", [*FAULTS, "kill scheduler", "pause etcd-0"])
+@pytest.mark.parametrize("fault", sweep([*FAULTS, "kill scheduler", "pause etcd-0"], ["kill node/worker-1"]))
 def test_a_fault_and_its_end_meet_no_goal_of_a_lab(fault):
     shop = "kubectl create deployment shop --image=nginx --replicas=3", "kubectl expose deployment shop --port=80"
     desk = begun(10, *shop, "run 40s", "open Pull the plug")
@@ -188,7 +189,9 @@ def test_a_fault_and_its_end_meet_no_goal_of_a_lab(fault):
     assert goals(play(desk, "kill node/worker-2", "run 70s"))[0] == [True, True]
 
 
-@pytest.mark.parametrize("fault", [*FAULTS, "kill scheduler", "pause controller-manager"])
+@pytest.mark.parametrize(
+    "fault", sweep([*FAULTS, "kill scheduler", "pause controller-manager"], ["delay service/{app}"])
+)
 def test_a_fault_neither_costs_nor_earns_the_repair_of_a_drill(learner, fault):  # noqa: F811
     run = learner.run
     session = DrillSession(run, lab_of(run))

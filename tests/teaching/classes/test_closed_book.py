@@ -110,6 +110,7 @@ def test_every_other_route_explains_and_links_to_the_exam(settings, monkeypatch)
     assert [decision for _, _, decision in site.ask_sockets("student")] == ["denied"] * len(SOCKETS)
 
 
+@pytest.mark.soak
 def test_the_exam_works_in_a_second_browser_and_staff_keep_their_access(running):
     running.browser = Client()
     running.browser.post("/join/", {"code": running.course.code, "name": "Ada", "word": running.ada.word})
@@ -151,6 +152,7 @@ def test_a_pause_keeps_the_work_closed_until_the_class_ends(running, wall_clock)
     assert not running.is_closed()
 
 
+@pytest.mark.soak
 def test_an_open_book_exam_leaves_the_lessons_open(running):
     subject = next(each for each in subjects_of("why-three") if each.lab == "why-three")
     lesson = f"/learn/steps/why-three/{subject.step}/"
@@ -290,6 +292,7 @@ async def test_a_kubeconfig_and_its_streams_stop_during_the_exam(live, owner, ap
     await asyncio.wait([watch, staff_watch])
 
 
+@pytest.mark.soak
 def test_the_list_of_assignments_offers_only_what_opens(running):
     def offered():
         return set(map(int, re.findall(r"/me/assignments/(\d+)/", running.browser.get("/me/labs/").text)))

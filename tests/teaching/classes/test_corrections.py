@@ -60,6 +60,7 @@ def test_every_correction_reaches_every_page_and_is_never_late(work):
     assert "Graded by your instructor 1/2" in text_of(work.browser, work.open())
 
 
+@pytest.mark.soak
 def test_a_manual_grade_and_an_excuse_appear_on_the_pages_of_the_exam(work):
     take_exam(work)
     work.change("override", points=3)
@@ -123,6 +124,7 @@ def test_a_dropped_task_earns_its_points_in_every_draw_that_has_it():
     assert [each.points for each in grades()] == [None, 0, 0, 0, 0]
 
 
+@pytest.mark.soak
 def test_each_card_of_the_grade_has_a_heading(work):
     end(work)
     pass_due_date()
@@ -131,6 +133,7 @@ def test_each_card_of_the_grade_has_a_heading(work):
     assert all("<h2" in card.partition("</form>")[0] for card in cards)
 
 
+@pytest.mark.soak
 def test_blank_points_do_not_undo_a_correction(work):
     end(work)
     correct(work, 1)
@@ -138,6 +141,7 @@ def test_blank_points_do_not_undo_a_correction(work):
     assert grades()[0].points == 1
 
 
+@pytest.mark.soak
 def test_zero_points_have_no_sign(work):
     end(work)
     correct(work, "-0")
@@ -148,6 +152,7 @@ def review_url(work):
     return f"{work.base}runs/{AssignmentWork.objects.get().pk}/review/"
 
 
+@pytest.mark.soak
 def test_the_review_names_an_unopened_task_and_its_correction(work):
     end(work)
     correct(work, 1, number=2)
@@ -157,6 +162,7 @@ def test_the_review_names_an_unopened_task_and_its_correction(work):
     assert "Help for this page" in text
 
 
+@pytest.mark.soak
 def test_dropping_a_task_returns_to_the_results(work):
     end(work)
     page = f"{work.base}assignments/{work.number}/"
@@ -164,6 +170,7 @@ def test_dropping_a_task_returns_to_the_results(work):
         assert work.teacher.post(page, {"action": action, "name": TASK, "note": "Unclear"}).url == f"{page}results/"
 
 
+@pytest.mark.soak
 def test_a_reopened_exam_is_listed_as_work_to_do(work):
     end(work)
     work.change("reopen", minutes=5)
@@ -172,6 +179,7 @@ def test_a_reopened_exam_is_listed_as_work_to_do(work):
     assert text.count("Reopened") == 1
 
 
+@pytest.mark.soak
 def test_the_review_does_not_attribute_a_reopening_to_the_student(work):
     take_exam(work)
     work.change("reopen", minutes=5)

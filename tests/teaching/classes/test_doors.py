@@ -104,6 +104,7 @@ SECTIONS = {
 }
 
 
+@pytest.mark.soak
 def test_everyone_reads_the_manual_and_is_offered_only_sections_that_open(people: People) -> None:
     for who, sections in SECTIONS.items():
         browser = people.browsers[who]

@@ -24,6 +24,7 @@ from core.teaching.exercise_format.loading.registry import lab_named
 from core.teaching.exercise_format.steps import Broken
 from core.teaching.runs.result import lab_of
 from core.teaching.scripts.virtual_cluster import VirtualCluster, state_of
+from tests.support.soak import in_soak
 from tests.support.teaching.classroom.assignments import GOAL, QUESTION, Assigned, folder
 from tests.support.teaching.labs.custom_lab import home, write_lab
 
@@ -130,10 +131,10 @@ def test_an_edition_lasts_as_long_as_a_frozen_submission_reads_it(home, monkeypa
     ("release", "opened", "started", "commit"),
     [
         ("0.1.0", 5, 5, "6d0b96d3"),
-        ("0.1.0", 15, 15, "aea12f78"),
-        ("0.2.0", 5, 25, "a43662dc"),
+        in_soak("0.1.0", 15, 15, "aea12f78"),
+        in_soak("0.2.0", 5, 25, "a43662dc"),
         ("0.1.0", 15, 35, "2f1a4656"),
-        ("", 5, 35, "2f1a4656"),
+        in_soak("", 5, 35, "2f1a4656"),
     ],
 )
 def test_an_upgrade_restores_the_edition(release, opened, started, commit):

@@ -31,6 +31,7 @@ def with_campus_login(platform):
     return browser
 
 
+@pytest.mark.soak
 def test_a_new_exam_holds_its_debriefs_until_the_instructor_opens_them():
     work = Assigned("exam/cka")
     page = work.open()
@@ -54,6 +55,7 @@ def test_an_exam_of_an_earlier_release_opens_its_debriefs_at_once():
     assert CAUSE in work.do("debrief")
 
 
+@pytest.mark.soak
 def test_the_console_counts_the_browsers_of_a_running_exam():
     def console():
         return work.teacher.get(work.base).text
@@ -104,6 +106,7 @@ def test_a_required_campus_login_closes_every_route_to_an_earlier_session(platfo
     assert work.browser.get(page).status_code == 200
 
 
+@pytest.mark.soak
 @pytest.mark.system
 def test_a_word_opens_other_work_but_does_not_restore_a_campus_login(platform):
     work = Assigned("exam/cka")

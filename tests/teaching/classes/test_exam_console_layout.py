@@ -30,6 +30,7 @@ def test_22_students_are_visible_without_scrolling(exam, client):
             assert max(box["y"] + box["height"] for box in boxes) <= 650
 
 
+@pytest.mark.soak
 def test_the_console_of_a_lab_has_room_for_three_students(client):
     work = student_in(World(workers=0).cluster, "Ada")
     LabRun.objects.create(cluster=work.cluster, lab="why-three")

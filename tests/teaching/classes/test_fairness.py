@@ -18,6 +18,7 @@ from core.teaching.expressions.compiling import Expression
 from core.teaching.labs.step_state import announced_faults
 from core.teaching.labs.views import column
 from core.teaching.runs.report import spreadsheet
+from tests.support.soak import in_soak
 from tests.support.teaching.classroom.graded_labs import begun, goals, graded, play, with_goals
 from tests.support.teaching.classroom.people import student_in
 
@@ -122,8 +123,8 @@ def test_teachers_node_fault_ticks_no_goal_about_state():
     ("fault", "message"),
     [
         ("kill pod/default/{pod}", "are being killed"),
-        ("exhaust node/{node} memory", "memory"),
-        ("terminate node/{node}", "deleted at the cloud provider"),
+        in_soak("exhaust node/{node} memory", "memory"),
+        in_soak("terminate node/{node}", "deleted at the cloud provider"),
     ],
 )
 def test_teachers_fault_is_announced_and_its_effects_meet_no_goal(fault, message):

@@ -47,6 +47,7 @@ from core.teaching.runs.result import lab_of
 from core.teaching.runs.written_answers import written_answers
 from core.teaching.scripts import checks
 from core.teaching.scripts.virtual_cluster import VirtualCluster
+from tests.support.soak import in_soak
 from tests.support.teaching.classroom.assignments import GOAL, QUESTION, Assigned, folder, in_hours
 from tests.support.teaching.classroom.staff import staffed
 from tests.support.teaching.classroom.submissions import (
@@ -266,7 +267,7 @@ def test_an_exam_is_graded_from_its_submission_after_a_crash(monkeypatch):
 
 @pytest.mark.parametrize("error", [Killed(), NotWritable(FULL)], ids=["crash", "full disk"])
 @pytest.mark.parametrize("statement", ["INSERT", "UPDATE"])
-@pytest.mark.parametrize("is_collected", [True, False])
+@pytest.mark.parametrize("is_collected", [True, in_soak(False)])
 def test_the_job_finishes_an_interrupted_freeze(statement, error, is_collected):
     work = Assigned("cluster/managed")
     work.open()
@@ -404,6 +405,7 @@ def test_the_staffs_copy_is_deleted_with_the_student(is_whole_class):
     assert len(urls) == 1
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("end", ["end of class", "collection"])
 def test_the_review_warns_about_work_that_was_frozen_late(end, wall_clock):
     work = Assigned("cluster/managed")
@@ -486,6 +488,7 @@ def test_a_submission_names_the_labs_that_its_lesson_refers_to():
     assert "(lab <em>Pods" in page.text
 
 
+@pytest.mark.soak
 def test_a_submission_keeps_its_node_pools(home):
     write_lab(home, QUESTION, f'{CARD}autoscale: "1:3"\n')
     work = Assigned()

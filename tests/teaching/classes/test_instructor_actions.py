@@ -27,6 +27,7 @@ from core.teaching.labs.step_state import ANNOUNCED_MAX, announced_faults
 from core.teaching.runs import teacher_undo
 from core.teaching.scripts.virtual_cluster import state_of
 from core.terminal.kubectl.client import Client, user_of
+from tests.support.soak import in_soak
 from tests.support.teaching.classroom.graded_labs import begun, begun_after, goals, graded, play, with_goals
 from tests.support.teaching.classroom.people import student_in
 from tests.support.terminal.workstation.learner import learner_at
@@ -80,7 +81,9 @@ def test_split_ticks_nothing():
     assert holds(play(desk, "heal etcd", "split etcd etcd-1"), "cuts.size() >= 2") == [True]
 
 
-@pytest.mark.parametrize("fault", ["kill runtime/worker-1", "lose node/worker-1 100%", "split nodes worker-1"])
+@pytest.mark.parametrize(
+    "fault", [in_soak("kill runtime/worker-1"), "lose node/worker-1 100%", in_soak("split nodes worker-1")]
+)
 def test_node_stays_ready(desk, fault):
     not_ready = "objects.nodes.exists(n, n.status.conditions.exists(c, c.type == 'Ready' && c.status != 'True'))"
     play(desk, f"push {fault}", "run 10s", "kubectl create configmap unrelated", "run 80s")
@@ -156,6 +159,7 @@ def test_forged_drain_is_the_students(desk):
     assert not Revision.objects.filter(cause=BY_INSTRUCTOR).exists()
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("by", "counts"), [(TEACHER, False), (STUDENT, True)])
 def test_chaos_experiment(desk, by, counts):
     text = "title T\nevery 5s\nrounds 2\nat 1s kill @next-member for 2s\nat 2s rollout deployment/default/shop redis:7"
@@ -196,6 +200,7 @@ def test_copy_for_a_check_is_without_the_instructor(desk):
     assert shop["status"]["readyReplicas"] == 3
 
 
+@pytest.mark.soak
 @pytest.mark.django_db(transaction=True)
 def test_command_on_a_node(desk):
     stopped = "parts['kubelet/worker-1'] == 'stopped'"

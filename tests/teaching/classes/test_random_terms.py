@@ -644,11 +644,11 @@ def number(shown):
     [
         (LabTerm, 0),
         in_soak(LabTerm, 1),
-        (TaskTerm, 0),
+        in_soak(TaskTerm, 0),
         in_soak(TaskTerm, 1),
-        (DrillTerm, 2),
+        in_soak(DrillTerm, 2),
         in_soak(DrillTerm, 3),
-        (GameDayTerm, 1),
+        in_soak(GameDayTerm, 1),
     ],
 )
 def test_every_reader_follows_both_rules(kind, seed, home, monkeypatch):
@@ -690,7 +690,7 @@ def test_a_check_after_a_regrade_earns_the_new_points_from_the_time_of_its_reque
     assert term.points_at(term.due) == 1
 
 
-@pytest.mark.parametrize("goals_met", [(2,), (1, 2)])
+@pytest.mark.parametrize("goals_met", [(2,), in_soak((1, 2))])
 def test_a_queued_check_follows_a_regrade(home, monkeypatch, goals_met):
     term = TaskTerm(0, home, monkeypatch)
     goals = iter(goals_met)
@@ -709,6 +709,7 @@ def test_the_model_catches_an_assignment_that_follows_the_catalog(home, monkeypa
         TaskTerm(0, home, monkeypatch).play("publish")
 
 
+@pytest.mark.soak
 def test_the_model_catches_points_that_count_from_the_hand_in(home, monkeypatch):
     term = LabTerm(0, home, monkeypatch)
     monkeypatch.setattr(

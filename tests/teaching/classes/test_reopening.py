@@ -101,6 +101,7 @@ def test_reopening_discards_what_the_student_did_after_the_end(work):
     assert_grade(work, 0)
 
 
+@pytest.mark.soak
 def test_a_file_from_after_the_end_earns_nothing(work):
     work.open()
     address = create_service()
@@ -112,6 +113,7 @@ def test_a_file_from_after_the_end_earns_nothing(work):
     assert_grade(work, 0)
 
 
+@pytest.mark.soak
 def test_the_cluster_runs_again_after_the_class_has_ended_and_without_the_instructors_fault(work):
     work.open()
     cluster = Cluster.objects.get()
@@ -136,6 +138,7 @@ def test_an_exam_that_cannot_continue_stays_ended(work):
     assert Exam.objects.get().first_ended is None
 
 
+@pytest.mark.soak
 def test_regrading_checks_the_frozen_submission_against_the_corrected_task():
     work = assigned_exam()
     upload_task(work.teacher)
@@ -166,6 +169,7 @@ def test_regrading_checks_the_frozen_submission_against_the_corrected_task():
     ]
 
 
+@pytest.mark.soak
 def test_a_regrade_checks_the_better_submission_of_a_reopened_exam():
     work = assigned_exam()
     upload_task(work.teacher)

@@ -94,6 +94,7 @@ def test_the_total_weights_the_weeks_that_are_due_or_finished():
     assert (term.total(), term.row()["Week 3 (%)"]) == (100, "excused")
 
 
+@pytest.mark.soak
 def test_a_weight_gets_the_obvious_reading_or_an_error_that_keeps_the_input():
     work = Assigned("exam/cka-short", due="2130-01-01T00:00")
     assign(work, "services")
@@ -113,6 +114,7 @@ def test_a_weight_gets_the_obvious_reading_or_an_error_that_keeps_the_input():
         assert Assignment.objects.get(kind="exam").weight == weight
 
 
+@pytest.mark.soak
 def test_exercises_count_by_their_minutes_and_a_manual_grade_stays_as_typed():
     term = Term()
     minutes = {each: assignments.lab_of(each).minutes for each in week(1).assignments.all()}
@@ -124,6 +126,7 @@ def test_exercises_count_by_their_minutes_and_a_manual_grade_stays_as_typed():
         assert f"Points: {points:g} of" in term.teacher.get(term.grade(1, "override", points=points).url).text
 
 
+@pytest.mark.soak
 def test_one_action_changes_a_whole_week_and_covers_exercises_that_join_it():
     term = Term()
     term.edit(2, action="save", due=in_hours(-1))
@@ -150,6 +153,7 @@ def test_one_action_changes_a_whole_week_and_covers_exercises_that_join_it():
     assert term.total() == 25
 
 
+@pytest.mark.soak
 def test_a_week_and_its_exercises_always_have_the_same_dates():
     term = Term()
     before = set(Week.objects.values_list("pk", "number"))
@@ -171,6 +175,7 @@ def test_a_week_and_its_exercises_always_have_the_same_dates():
     assert "cannot be part of a week" in term.edit(1, action="add", activity="exam/cka-short").text
 
 
+@pytest.mark.soak
 def test_moving_a_topic_leaves_another_week_that_has_one_of_its_exercises():
     term = Term()
     moved = week(2).assignments.earliest("pk")
@@ -234,6 +239,7 @@ def test_the_switch_changes_no_date_or_grade_and_can_be_reversed():
         assert "topic-tiles" not in term.browser.get("/me/labs/").text
 
 
+@pytest.mark.soak
 def test_the_switch_keeps_the_shares_of_a_class_without_weeks():
     term = Term(is_weighted=False)
     Course.objects.update(closed=time.time() - 600)  # so that missing work counts
@@ -245,6 +251,7 @@ def test_the_switch_keeps_the_shares_of_a_class_without_weeks():
     assert 0 < float(before) < 100
 
 
+@pytest.mark.soak
 def test_the_history_has_each_switch_once():
     term = Term(is_weighted=False)
     for grading in ("weeks", "weeks", "points", "points"):
@@ -253,6 +260,7 @@ def test_the_history_has_each_switch_once():
         assert [each.action for each in target.changes.order_by("pk")] == ["by-week", "by-points"]
 
 
+@pytest.mark.soak
 def test_a_student_sees_the_current_week_or_the_selected_one():
     term = Term()
     for query, number in {"": 2, "x": 2, "9" * 30: 2, week(1).pk: 1, week(7).pk: 7}.items():
@@ -261,6 +269,7 @@ def test_a_student_sees_the_current_week_or_the_selected_one():
         assert page.count('/open"') == (week(number).assignments.count() if number <= 2 else 0)
 
 
+@pytest.mark.soak
 def test_an_exercise_links_back_to_its_own_week():
     term = Term()
     lab = week(1).assignments.filter(kind="lab").earliest("pk")
@@ -268,6 +277,7 @@ def test_an_exercise_links_back_to_its_own_week():
     assert f'href="/me/labs/?week={week(1).pk}"' in page
 
 
+@pytest.mark.soak
 def test_more_students_need_no_more_queries():
     term, counts = Term(), []
     for name in ("Bo", "Cy", "Di"):
@@ -278,6 +288,7 @@ def test_more_students_need_no_more_queries():
     assert counts[1] == counts[2]
 
 
+@pytest.mark.soak
 def test_a_later_due_date_keeps_the_order_of_the_weeks():
     term = Term()
     term.edit(1, action="save", opens=in_hours(-240), due=in_hours(900))
@@ -285,6 +296,7 @@ def test_a_later_due_date_keeps_the_order_of_the_weeks():
     assert "<h3>Week 2:" in term.browser.get("/me/labs/").text
 
 
+@pytest.mark.soak
 def test_teacher_and_student_see_the_same_rounded_percentage():
     term = Term()
     maximum = earn(term.ada, week(1).assignments.all())
@@ -293,6 +305,7 @@ def test_teacher_and_student_see_the_same_rounded_percentage():
     assert ">13%</a>" in term.teacher.get(f"{term.base}gradebook/").text
 
 
+@pytest.mark.soak
 def test_handing_in_returns_to_the_same_week():
     term = Term()
     exercise = week(1).assignments.first()
@@ -300,6 +313,7 @@ def test_handing_in_returns_to_the_same_week():
     assert "<h3>Week 1:" in term.browser.post(f"/me/assignments/{exercise.pk}/hand-in", follow=True).text
 
 
+@pytest.mark.soak
 def test_a_student_sees_the_points_that_were_on_time():
     term = Term()
     earn(term.ada, week(1).assignments.all()[:1])
@@ -309,6 +323,7 @@ def test_a_student_sees_the_points_that_were_on_time():
     assert "1.5 on time" in term.browser.get(f"/me/labs/?week={week(1).pk}").text
 
 
+@pytest.mark.soak
 def test_a_term_with_a_roster_and_an_exam_takes_five_screens(admin_client):
     pages = [admin_client.get("/class/")]
 
@@ -334,6 +349,7 @@ def test_a_term_with_a_roster_and_an_exam_takes_five_screens(admin_client):
     assert len({page.resolver_match.url_name for page in pages}) <= 5
 
 
+@pytest.mark.soak
 @pytest.mark.system
 def test_the_gradebook_fits_a_laptop():
     term = Term()

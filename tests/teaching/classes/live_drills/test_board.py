@@ -57,6 +57,7 @@ def test_a_repair_restores_the_service_and_the_totals_are_those_of_the_journal(s
     assert [row.status for row in clusters.board().rows] == [Status.LASTING, Status.FAILING]
 
 
+@pytest.mark.soak
 def test_a_team_gains_nothing_by_changing_the_users(start):
     changes = [
         "delete service router",
@@ -77,6 +78,7 @@ def test_a_team_gains_nothing_by_changing_the_users(start):
     assert board.doing_nothing.failed > 50 * RATE
 
 
+@pytest.mark.soak
 def test_the_requests_of_a_teams_own_clients_and_services_do_not_count(start):
     clusters = start(teams=2)
     clusters.kubectl(1, "run client --image=busybox -- sh -c 'while true; do wget -qO- router; sleep 1; done'")
@@ -88,6 +90,7 @@ def test_the_requests_of_a_teams_own_clients_and_services_do_not_count(start):
     assert busy.failed == pytest.approx(idle.failed, abs=2 * RATE)
 
 
+@pytest.mark.soak
 def test_totals_are_compared_at_the_slowest_clock(start):
     clusters = start(teams=2)
     clusters.run_to(45)
@@ -98,6 +101,7 @@ def test_totals_are_compared_at_the_slowest_clock(start):
     assert board.doing_nothing.failed < 45 * RATE
 
 
+@pytest.mark.soak
 def test_the_board_goes_on_after_the_cluster_of_one_team_is_deleted(start):
     clusters = start(teams=2)
     clusters.run_to(15)
@@ -109,6 +113,7 @@ def test_the_board_goes_on_after_the_cluster_of_one_team_is_deleted(start):
     assert board.rows[0].failed > 20 * RATE
 
 
+@pytest.mark.soak
 def test_late_counts_are_not_missing(start):
     clusters = start()
     clusters.repair(1)
@@ -121,6 +126,7 @@ def test_late_counts_are_not_missing(start):
     assert (after.status, after.failed) == (Status.RESTORED, before.failed)
 
 
+@pytest.mark.soak
 def test_a_slow_process_neither_counts_twice_nor_replaces_a_newer_series(start):
     clusters = start()
     clusters.run_to(20)
@@ -152,6 +158,7 @@ def test_the_board_keeps_what_it_has_read_after_the_clusters_are_gone(start):
     assert (before.rows[0].changes, before.rows[0].checks) == ([40], 2)
 
 
+@pytest.mark.soak
 def test_counts_that_the_journal_has_deleted_count_for_no_team(start):
     clusters = start(teams=2)
     clusters.repair(1)
@@ -167,6 +174,7 @@ def test_counts_that_the_journal_has_deleted_count_for_no_team(start):
     assert 120 * RATE < board.doing_nothing.failed < 250 * RATE
 
 
+@pytest.mark.soak
 def test_a_drill_that_has_no_failures_yet_is_not_restored(start):
     clusters = start("restarts-at-busy-times")
     clusters.run_to(60)
@@ -175,12 +183,14 @@ def test_a_drill_that_has_no_failures_yet_is_not_restored(start):
     assert clusters.board().rows[0].status_text == "Repaired at 1:00"
 
 
+@pytest.mark.soak
 def test_the_writes_of_an_exercises_own_workload_are_no_changes(start):
     clusters = start("sessions-no-longer-start")
     clusters.run_to(15)
     assert clusters.board().rows[0].changes == []
 
 
+@pytest.mark.soak
 def test_a_drill_without_users_shows_progress(start):
     clusters = start("service-unreachable", teams=2)
     clusters.run_to(15)

@@ -23,6 +23,7 @@ from core.teaching.classes.live_drills.lookup import clusters_of
 from core.teaching.scripts import jobs
 from core.web.common.errors import BadRequest
 from tests.support.lib.chaos_mesh.objects import delay
+from tests.support.soak import in_soak
 from tests.support.teaching.classroom.live_challenge import CHALLENGE, HTMX, ChallengeRoom
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -71,6 +72,7 @@ def test_the_form_offers_it_and_a_failed_simulation_changes_nothing(monkeypatch)
     assert (room.live.state, Cluster.objects.count()) == (State.WAITING, 0)
 
 
+@pytest.mark.soak
 def test_all_teams_wait_in_one_state_until_the_instructor_starts_the_clock(room):
     lifecycle.start(room.live)  # a double click
     upkeep.sync_all()
@@ -204,7 +206,7 @@ def test_it_ends_by_itself_and_the_debrief_compares_the_teams_with_kubernetes(ro
     assert [row["team"] for row in rows] == ["Team 1", "Kubernetes", "Doing nothing"]
 
 
-@pytest.mark.parametrize("seconds", [5, 30], ids=["before the first event", "after it"])
+@pytest.mark.parametrize("seconds", [5, in_soak(30)], ids=["before the first event", "after it"])
 def test_an_early_end_keeps_later_events_secret_and_reports_other_changes(room, seconds):
     lifecycle.resume(room.live)
     room.run(seconds)
@@ -218,6 +220,7 @@ def test_an_early_end_keeps_later_events_secret_and_reports_other_changes(room, 
     assert "not comparable" in file
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("avoids_events", [False, True])
 def test_a_team_that_avoids_an_event_is_not_comparable(room, avoids_events):
     lifecycle.resume(room.live)
@@ -229,6 +232,7 @@ def test_a_team_that_avoids_an_event_is_not_comparable(room, avoids_events):
     assert ("not comparable" in words(download(room, "html"))) == avoids_events
 
 
+@pytest.mark.soak
 def test_it_can_end_before_the_clock_has_run(room):
     lifecycle.end(room.live)
     assert "Scheduler did not act" in words(download(room, "html"))

@@ -31,6 +31,7 @@ from core.teaching.drills.starting import drill_named
 from core.teaching.parsing.text import displayed_text, inline_html
 from core.teaching.scripts import checks
 from core.terminal.workstation.watched_log import KEPT_SECONDS
+from tests.support.soak import in_soak
 from tests.support.teaching.classroom.live import OUTAGE
 from tests.support.teaching.classroom.live_debrief import debriefing
 
@@ -136,6 +137,7 @@ def test_an_interrupted_finish_keeps_the_poll_and_the_solution_as_they_were(debr
     assert room.live.poll.votes.count() == 1
 
 
+@pytest.mark.soak
 def test_the_poll_works_in_a_class_with_all_its_questions_and_an_open_one(debriefing):
     room = debriefing()
     course = room.room.course
@@ -200,7 +202,7 @@ def test_commands_stay_text_name_no_student_and_go_with_their_author(debriefing)
     assert f"Created ConfigMap {room.clusters.namespace}/•••" in expired
 
 
-@pytest.mark.parametrize("is_finished", [False, True])
+@pytest.mark.parametrize("is_finished", [in_soak(False), True])
 def test_the_debrief_names_no_removed_or_renamed_student(debriefing, is_finished):
     room = debriefing(teams=3)
     removed, renamed = room.room.enrollment(2), room.room.enrollment(3)
@@ -246,6 +248,7 @@ def test_the_kind_of_a_custom_resource_names_no_student(debriefing):
     assert "zelda" not in page.lower()
 
 
+@pytest.mark.soak
 def test_the_results_count_the_same_requests_for_all_teams_and_no_more_failures(debriefing):
     room = debriefing(OUTAGE)
     room.clusters.run_to(20)
@@ -258,6 +261,7 @@ def test_the_results_count_the_same_requests_for_all_teams_and_no_more_failures(
     assert max(int(row["failed_requests"]) for row in rows) <= requests
 
 
+@pytest.mark.soak
 def test_an_outage_has_its_chain_and_each_team_beside_doing_nothing(debriefing):
     room = debriefing(OUTAGE)
     room.clusters.run_to(20)
@@ -295,6 +299,7 @@ def test_an_outage_has_its_chain_and_each_team_beside_doing_nothing(debriefing):
     assert "Running a copy" not in team_page
 
 
+@pytest.mark.soak
 def test_teams_whose_debriefs_open_before_the_chain_share_its_job(debriefing, monkeypatch):
     room = debriefing(OUTAGE)
     room.clusters.run_to(20)

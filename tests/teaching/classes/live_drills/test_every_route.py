@@ -105,6 +105,7 @@ def test_a_team_only_repairs_and_only_while_the_live_drill_runs(room):
     assert reads.isdisjoint({"cluster-file", "hand-in", IMPORT})
 
 
+@pytest.mark.soak
 def test_every_page_that_a_visitor_can_read_opens(room):
     paths = cluster_paths(room)
     for who in ("teammate", "assistant", "instructor"):

@@ -16,7 +16,7 @@ from core.teaching.drills.session import DrillSession
 from core.teaching.runs.result import lab_of
 from core.web.dashboard.feed.batches import Position
 from core.web.dashboard.feed.reader import FeedReader
-from tests.support.soak import sweep
+from tests.support.soak import in_soak, sweep
 from tests.support.teaching.classroom.live import LiveRoom
 from tests.support.teaching.classroom.live_clusters import LiveClusters
 from tests.support.teaching.classroom.live_set_ups import set_ups  # noqa: F401
@@ -67,6 +67,7 @@ def pages_of(room, team):
     return {url: each.text for url, each in responses.items()} | {"feed": orjson.dumps(feed, default=list).decode()}
 
 
+@pytest.mark.soak
 def test_the_list_has_the_targets_that_affect_users_first(room):
     values = re.findall(r'<option value="([a-z][^"]+ [^"]+)"', room.teacher.get(f"{room.base}live/faults/form").text)
     assert values[0] == KILL
@@ -89,6 +90,7 @@ def test_a_fault_starts_and_ends_at_one_cluster_time_although_the_clocks_differ(
     assert "Ended in 3 clusters." in status(room)
 
 
+@pytest.mark.soak
 def test_a_fault_that_is_added_during_a_pause_waits_for_the_clock(room, clusters):
     lifecycle.pause(room.live)
     add(room, DELAY)
@@ -113,6 +115,7 @@ def test_a_crash_between_two_clusters_leaves_no_team_with_the_fault(room, monkey
     assert (added_faults(room.live), TimedFault.objects.count()) == ([], 0)
 
 
+@pytest.mark.soak
 def test_a_driver_that_starts_later_finds_the_fault(room):
     add(room, KILL)
     clusters = LiveClusters(room)
@@ -121,6 +124,7 @@ def test_a_driver_that_starts_later_finds_the_fault(room):
     assert fault_times(room, 1) == [("kill", added_faults(room.live)[0].seconds)]
 
 
+@pytest.mark.soak
 def test_the_console_names_a_team_that_lacks_the_target(room, clusters):
     clusters.kubectl(2, "delete service router")
     add(room, LOAD)
@@ -137,6 +141,7 @@ def test_a_fault_does_not_move_to_a_teams_service_of_the_same_name(room, cluster
     assert "Skipped Team 2: the target does not exist." in status(room)
 
 
+@pytest.mark.soak
 def test_load_ends_although_the_team_has_deleted_its_service(room, clusters):
     add(room, LOAD)
     clusters.run_to(5, teams=[1])
@@ -145,6 +150,7 @@ def test_load_ends_although_the_team_has_deleted_its_service(room, clusters):
     assert list(Fault.open(room.cluster(1).pk)) == []
 
 
+@pytest.mark.soak
 def test_faults_can_overlap_unless_they_are_the_same(room, clusters):
     add(room, PARTITION)
     assert "“Partition the node worker-3” has not ended yet" in add(room, "partition node/worker-1")
@@ -212,7 +218,7 @@ def test_each_fault_fails_requests_of_a_repaired_cluster(room, clusters, fault):
     assert clusters.journal_failures(1) > before + 200
 
 
-@pytest.mark.parametrize(("is_repaired", "stage"), [(True, ""), (False, "now")])
+@pytest.mark.parametrize(("is_repaired", "stage"), [in_soak(True, ""), (False, "now")])
 def test_the_check_judges_the_ticket_although_the_team_has_cordoned_the_dead_node(room, clusters, is_repaired, stage):
     if is_repaired:
         clusters.repair(1)

@@ -104,6 +104,7 @@ def test_an_assistant_gets_masked_commands_and_no_output_and_cannot_project(work
     assert browser.post(f"{work.address}project").status_code == 403
 
 
+@pytest.mark.soak
 def test_an_assistants_console_does_not_read_the_secrets_on_each_refresh(work, wall_clock):
     cluster = Cluster.objects.get()
     add_command(f"login {PASSWORD}", 1)
@@ -122,6 +123,7 @@ def test_an_assistants_console_does_not_read_the_secrets_on_each_refresh(work, w
     assert last_failed() == "login •••"
 
 
+@pytest.mark.soak
 def test_the_student_sees_who_is_following_now(work, wall_clock):
     assert "following" not in work.browser.get(work.status).text
     work.teacher.get(f"{work.address}follow/")
@@ -134,6 +136,7 @@ def test_the_student_sees_who_is_following_now(work, wall_clock):
     assert "grace" not in status
 
 
+@pytest.mark.soak
 def test_an_open_page_is_notified_of_a_follower_and_of_a_request(work, wall_clock):
     key = PageKey(Cluster.objects.get().pk, AssignmentWork.objects.get().pk)
     changes = (
@@ -253,6 +256,7 @@ def test_a_terminal_without_a_name_does_not_show_it_in_a_command(work):
     assert "pod/ada-test created" in work.room()
 
 
+@pytest.mark.soak
 def test_the_room_gets_the_view_of_the_diagram_that_the_student_has(work):
     work.ask()
     work.answer("unnamed", level="application")
@@ -298,6 +302,7 @@ def test_the_room_gets_no_logs_while_a_pod_uses_a_secret(work):
     assert "in any form" not in work.room()
 
 
+@pytest.mark.soak
 def test_a_volunteer_debugs_a_live_drill_without_showing_a_teammate(redis):
     room = LiveRoom()
     volunteer, cluster = room.enrollment(1), room.cluster(1)
@@ -315,6 +320,7 @@ def test_a_volunteer_debugs_a_live_drill_without_showing_a_teammate(redis):
     assert "kubectl get ingress" not in room.teacher.get(f"{room.base}room/").text
 
 
+@pytest.mark.soak
 def test_a_teams_page_is_notified_of_its_own_commands_and_their_statuses():
     room = LiveRoom()
     key = PageKey(room.cluster(1).pk, None, room.enrollment(1).memberships.get().pk)
