@@ -98,6 +98,7 @@ f"{random.random()} {secrets.token_hex()} {settings.SECRET_KEY}"
 
 
 @pytest.mark.system
+@pytest.mark.soak
 def test_a_start_parses_no_lesson_again(play_folder):
     with started(play_folder) as python:
         python.run("from core.teaching.exercise_format.loading import registry; registry.read_lab = None")

@@ -10,6 +10,7 @@ from playwright.sync_api import expect
 
 from tests.support.browser.tab import LAB, START_MS, Tab, host, tab
 from tests.support.site.play import play_folder
+from tests.support.soak import in_soak
 from tests.support.web.dashboard.fixtures import browser
 from tools.site.play.manifest import encode_manifest
 
@@ -75,13 +76,13 @@ def start_with_note(tab: Tab) -> None:
 @pytest.mark.parametrize(
     ("link", "message"),
     [
-        ("#lab=", "incomplete or malformed"),
+        in_soak("#lab=", "incomplete or malformed"),
         ("#lab=<b>", "incomplete or malformed"),
         ("#/../../other", "incomplete or malformed"),
-        ("#manifests=a", "incomplete or malformed"),
-        (manifests_link(b"\xff"), "incomplete or malformed"),
+        in_soak("#manifests=a", "incomplete or malformed"),
+        in_soak(manifests_link(b"\xff"), "incomplete or malformed"),
         pytest.param(manifests_link(b"#" * (32 * 1024 + 1)), "exceed 32 KiB", id="oversized"),
-        ("?lang=de#unknown", "unvollständig"),
+        in_soak("?lang=de#unknown", "unvollständig"),
     ],
 )
 def test_a_bad_link_is_refused_before_the_download(tab, host, link, message):
@@ -168,11 +169,13 @@ def test_the_address_bar_works_in_another_browser_and_a_reload_resumes(tab, host
         other.expect_step(FIRST_STEP)
 
 
-def test_one_tab_of_each_site_owns_the_work(tab, host):
+@pytest.mark.parametrize("has_other_site", [False, in_soak(True)], ids=["one site", "two sites"])
+def test_one_tab_of_each_site_owns_the_work(tab, host, has_other_site):
     start_with_note(tab)
     second = Tab(tab.page.context)
-    second.page.goto(host.url.replace("my%20course", "other") + LAB)
-    second.expect_step(FIRST_STEP)
+    if has_other_site:
+        second.page.goto(host.url.replace("my%20course", "other") + LAB)
+        second.expect_step(FIRST_STEP)
 
     second.page.goto(LAB)
     second.press("Continue here")
@@ -237,6 +240,7 @@ def check_that_a_reload_asks_while_a_command_waits_for_the_worker(tab):
     assert tab.page.evaluate(ASKS)
 
 
+@pytest.mark.soak
 def test_a_reload_asks_first_while_a_command_waits_for_the_first_prompt(tab):
     tab.page.add_init_script(WITHHOLD_SHELL)
     tab.page.goto(LAB)
@@ -249,6 +253,7 @@ def test_a_reload_asks_first_while_a_command_waits_for_the_first_prompt(tab):
     assert tab.page.frames[1].evaluate(ASKS)
 
 
+@pytest.mark.soak
 def test_a_new_build_keeps_the_work_and_the_unchanged_files_even_if_its_download_breaks(tab, host):
     start_with_note(tab)
     manifest = json.loads((host.folder / "manifest.json").read_bytes())
@@ -298,6 +303,7 @@ def test_failures_of_the_storage_the_worker_and_the_save_keep_the_work(tab):
     tab.expect_note()
 
 
+@pytest.mark.soak
 def test_links_open_a_drill_with_its_check_and_a_demo(tab):
     tab.page.goto("#drill=service-unreachable")
     tab.frame.locator("#drill-check").click()

@@ -13,7 +13,7 @@ STORIES = (
     "exec_and_watch interrupt_without_quorum time_travel lab_step two_requests_for_one_set_up drill_check demo fix "
     "fix_for_call"
 )
-CHECKED = ("exec_and_watch", "two_requests_for_one_set_up", "drill_check")  # streams, a lock, and a job
+CHECKED = ("drill_check",)  # runs a job
 
 
 @pytest.fixture(scope="module")

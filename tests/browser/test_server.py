@@ -166,6 +166,7 @@ def test_no_step_leads_to_a_lab_that_is_not_offered(client, settings):
 
 
 @pytest.mark.django_db
+@pytest.mark.soak
 def test_the_path_and_the_draws_skip_what_is_not_offered(settings):
     def choices():
         return {Progress().next_item().name, plans.candidates()[0].name}

@@ -125,6 +125,7 @@ def test_schemas_accept_the_same_objects(monkeypatch, module, build):
     assert verdicts == {True, False}
 
 
+@pytest.mark.soak
 def test_the_schemas_of_every_kind_compile(monkeypatch):
     stored = [each for each in TABLE if "create" in each.verbs]
     objects = [{"metadata": {"name": name}, "spec": {}} for name in ("a", 1)]

@@ -10,7 +10,6 @@ from core.simulator.engine.history.forks import pack
 from core.teaching.exercise_format.loading.registry import CATALOGUE, DRILLS
 from tests.support.linux.programs.node.shell import on_workstation
 from tests.support.machine import ROOT
-from tests.support.soak import sweep
 from tests.support.without_libraries import imported
 from tests.support.world import World
 
@@ -69,11 +68,13 @@ def test_credentials_work_in_both_directions_and_gaps_are_visible(tmp_path):
     assert "kubeadm:cluster-admins" in output
 
 
-@pytest.mark.parametrize("name", sweep(["apps-ingress", "apps-gateways", "admin-rbac"], ["apps-ingress"]))
+@pytest.mark.parametrize("name", ["apps-ingress", "apps-gateways", "admin-rbac"])
+@pytest.mark.soak
 def test_a_lab_that_creates_a_certificate_is_offered(name, tmp_path):
     assert prove_without_libraries(CATALOGUE / name, tmp_path) == ("", "")
 
 
+@pytest.mark.soak
 def test_a_proof_returns_a_gap_as_its_reason_and_does_not_log_it(tmp_path):
     reason = "outside the installed product, the program openssl is not simulated"
     assert prove_without_libraries(DRILLS / "114-serve-a-site-over-https", tmp_path) == (reason, "")
