@@ -47,6 +47,7 @@ def large_cluster_file():
     return forks.pack(Cluster.objects.get())
 
 
+@pytest.mark.soak
 async def test_large_cluster_file_is_imported_by_the_api_and_the_home_page():
     file = await sync_to_async(large_cluster_file)()
     assert len(file) > 2.5 * MIB

@@ -22,7 +22,7 @@ CHECKED = "// @ts-check\n"
         in_soak("static/js/new.js", CHECKED + "export const one=1\n", ["prettier"], id="format"),
         pytest.param("static/js/new.js", CHECKED + "export const one = Math.abs('1');\n", ["tsc"], id="type"),
         pytest.param("tests/new.test.mjs", "missing( )\n", ["eslint", "prettier"], id="test"),
-        pytest.param("static/js/zoom.js", "missing( )\n", [], id="exempt"),
+        in_soak("static/js/zoom.js", "missing( )\n", [], id="exempt"),
         in_soak("dist/search.js", "missing( )\n", [], id="built"),
     ],
 )

@@ -12,7 +12,6 @@ from tests.support.chromium import chromium
 from tests.support.machine import ROOT
 from tests.support.site.links import read_site
 from tests.support.site.playing import settled, site_problems
-from tests.support.soak import in_soak
 
 pytestmark = pytest.mark.system
 
@@ -43,10 +42,12 @@ def browser():
         yield started
 
 
+@pytest.mark.soak
 def test_a_build_leaves_the_users_data_alone(site):
     assert list(site.parent.iterdir()) == [site]
 
 
+@pytest.mark.soak
 def test_a_failed_build_says_why_and_keeps_the_site(site):
     before = read_site(site)
     result = build(site, "nodes")
@@ -55,6 +56,7 @@ def test_a_failed_build_says_why_and_keeps_the_site(site):
     assert read_site(site) == before
 
 
+@pytest.mark.soak
 def test_every_demo_plays_to_its_end_under_a_prefix(site, browser, capsys):
     assert list(site_problems(browser, read_site(site))) == []
     line = f"demos/node.html: {len(script_named('node').acts)} scenes"
@@ -68,7 +70,8 @@ def test_the_check_reports_errors_and_outside_requests(browser):
     assert problems >= {"logged", "thrown", "outside request http://127.0.0.1/logo.png", "broken link /logo.png"}
 
 
-@pytest.mark.parametrize("name", ["index.html", in_soak("de/index.html")])
+@pytest.mark.parametrize("name", ["index.html", "de/index.html"])
+@pytest.mark.soak
 def test_the_first_screen_has_the_whole_demo_and_its_links_work_without_a_server(site, browser, name):
     with browser.new_page(viewport={"width": 1366, "height": 650}) as page:
         page.goto((site / name).as_uri())
@@ -79,9 +82,8 @@ def test_the_first_screen_has_the_whole_demo_and_its_links_work_without_a_server
         page.wait_for_url(f"{(site / name).as_uri()}#demos")
 
 
-@pytest.mark.parametrize(
-    ("name", "theme"), [("de/index.html", "dark"), in_soak("manual/installation/index.html", "light")]
-)
+@pytest.mark.parametrize(("name", "theme"), [("de/index.html", "dark"), ("manual/installation/index.html", "light")])
+@pytest.mark.soak
 def test_a_page_fits_a_phone_and_is_accessible(site, browser, name, theme):
     with browser.new_page(viewport={"width": 360, "height": 740}, color_scheme=theme) as page:
         page.goto((site / name).as_uri())

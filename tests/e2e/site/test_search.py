@@ -6,6 +6,7 @@ import pytest
 
 from tests.support.chromium import chromium
 from tests.support.machine import ROOT
+from tests.support.soak import in_soak
 from tools.site.folder import replace_site
 from tools.site.pages import manual_files
 
@@ -30,7 +31,7 @@ def submit(page, query):
         page.keyboard.press("Enter")
 
 
-@pytest.mark.parametrize(("table", "share"), [("required", 1), ("tuning", 0.8), ("held_out", 0.7)])
+@pytest.mark.parametrize(("table", "share"), [("required", 1), in_soak("tuning", 0.8), in_soak("held_out", 0.7)])
 def test_an_answer_is_among_the_first_three_results(page, table, share):
     submit(page, table)
     questions = QUESTIONS[table]
@@ -46,7 +47,7 @@ def test_a_result_leads_to_its_section(page):
     assert page.locator("h2:target").inner_text() == "Uninstall"
 
 
-@pytest.mark.parametrize("query", [".*", '"><xyzzy>', "集群 🙂"])
+@pytest.mark.parametrize("query", [in_soak(".*"), '"><xyzzy>', in_soak("集群 🙂")])
 def test_a_query_without_results_says_so_and_stays_text(page, query):
     submit(page, query)
     assert page.locator("#no-results").is_visible()

@@ -79,6 +79,7 @@ def test_a_student_requests_the_scripts_and_routes_that_a_browser_does(joined):
     assert routes_of(opened) == routes_of(expected_sockets)
 
 
+@pytest.mark.soak
 def test_an_idle_page_polls_as_rarely_as_a_student_unless_its_feed_is_lost(joined):
     student, code, _ = joined
     expected = {urlsplit(poll.path).path: 60 / poll.period for poll in student.polls if isfinite(poll.period)}

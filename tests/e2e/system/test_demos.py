@@ -10,6 +10,7 @@ from tests.support.teaching.labs.script_lines import PASSING, demo_text
 pytestmark = [pytest.mark.system, pytest.mark.timeout(300)]
 
 
+@pytest.mark.soak
 def test_lines_mean_the_same_on_a_live_cluster(tmp_path):
     paused = "> speed 0\n> kubectl exec one -- hostname\none"
     (tmp_path / "lines.txt").write_text(demo_text("> speed 10", *PASSING.values(), paused))

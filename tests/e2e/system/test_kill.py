@@ -5,12 +5,12 @@ import pytest
 from bench.manifests import deployment
 from tests.support.kills.victims import BEAT, REDIS, WEB, WORKER, kill
 from tests.support.machine import Machine, eventually
-from tests.support.soak import sweep
 
 pytestmark = pytest.mark.timeout(300)
 
 
-@pytest.mark.parametrize("victim", sweep([WORKER, REDIS, BEAT, WEB], [WORKER]))
+@pytest.mark.parametrize("victim", [WORKER, REDIS, BEAT, WEB])
+@pytest.mark.soak
 def test_rollout_finishes_after_kill_of(victim: str, empty_machine: Machine):
     cluster = empty_machine.create_cluster(f"kill-{victim}", workers=4, profile="instant")
     eventually(lambda: len(cluster.get("/api/v1/nodes")["items"]) == 4, 60)

@@ -44,6 +44,7 @@ def test_started_twice_says_so(empty_machine: Machine):
     assert "make run DATA=… PORT=… API_PORT=…" in sentence
 
 
+@pytest.mark.soak
 def test_taken_port_gets_one_clear_sentence(tmp_path: Path):
     with socket.socket() as taken:
         taken.bind(("127.0.0.1", 0))
@@ -58,7 +59,7 @@ def test_taken_port_gets_one_clear_sentence(tmp_path: Path):
     ("options", "environment", "sentence"),
     [
         pytest.param(["--host", "0.0.0.0"], {}, "create a login first: ./manage.py instructor NAME", id="no accounts"),
-        pytest.param(["--port", "99999"], {}, "invalid port value: '99999'", id="port"),
+        in_soak(["--port", "99999"], {}, "invalid port value: '99999'", id="port"),
         in_soak([], {"CLUSTER_VIZ_API_PORT": "x"}, "CLUSTER_VIZ_API_PORT: the port must", id="port in environment"),
         in_soak(["--port", "7", "--api-port", "7"], {}, "must differ", id="one port for two"),
         pytest.param(["--data", "/dev/null"], {}, "cannot use the data folder /dev/null", id="folder"),

@@ -15,7 +15,6 @@ from websockets.sync.client import ClientConnection, connect
 
 from core.models.limits import ALONE
 from tests.support.machine import ROOT, Machine, eventually, free_port
-from tests.support.soak import sweep
 
 pytestmark = pytest.mark.timeout(180)
 
@@ -92,7 +91,8 @@ def stopped(machine: Machine, role: str) -> Iterator[None]:
         os.kill(pid, signal.SIGCONT)
 
 
-@pytest.mark.parametrize("server", sweep(SERVERS, ["daphne"]))
+@pytest.mark.parametrize("server", SERVERS)
+@pytest.mark.soak
 def test_a_second_web_process_needs_neither_the_poll_nor_the_sweep(machine: Machine, server: str) -> None:
     cluster, name = machine.cluster("demo"), server.split()[0]
     pod = {"metadata": {"name": f"waits-{name}"}, "spec": {"containers": [{"name": "c", "image": "nginx"}]}}

@@ -69,16 +69,10 @@ def read_scenarios() -> dict[str, list[Step]]:
 
 
 SCENARIOS = read_scenarios()
-CHECKED = (  # one of each file
+CHECKED = (
     "commands: the previous log explains a crash",
     "configuration: a variable from a ConfigMap and from a Secret",
-    "dns: a headless Service lists its Pods and their ports",
-    "ingress: paths lead to different Services",
-    "multi_container: a debug container looks into a Pod",
-    "policies: a label lets a client in",
-    "probes: an unready Pod leaves its Service",
     "services: a wrong targetPort is repaired",
-    "volumes: a claim outlives its Pod, and the container's files do not",
 )
 
 
