@@ -1,6 +1,7 @@
 """Every lab that ships: its solution gets through, and each wrong way is stopped by the clause it breaks.
 
-`make check` plays every solution, and the mistakes of one lab. `make soak` plays the other mistakes.
+`make check` compares every solution with its transcript. For two labs, it also checks the pictures, predictions,
+incidents and grade, and for one lab it plays the mistakes. `make soak` does both for the other labs.
 """
 
 import io
@@ -32,6 +33,8 @@ from tests.support.web.dashboard.demo import moment_of
 
 SCRIPTS = [path for path in ALL_SCRIPTS if path not in SERVER_SCRIPTS]
 LAB_WITH_CHECKED_MISTAKES = "03-elections-and-terms"
+FULLY_CHECKED_LABS = (LAB_WITH_CHECKED_MISTAKES, "basics-pods")
+OTHER_SOLUTIONS = [path for path in SCRIPTS if path.stem == "solution" and path.parent.name not in FULLY_CHECKED_LABS]
 RESOURCES = {
     "pod": "pods",
     "scheduler": "pods",
@@ -47,10 +50,22 @@ INTENDED_NOTICES: dict[str, set[tuple[str, str]]] = {}
 
 def case_of(path: Path) -> ParameterSet:
     if path.stem == "solution":
-        return pytest.param(path, marks=pytest.mark.system)  # Node.js lays out the pictures
+        marks = [pytest.mark.system]  # Node.js lays out the pictures
+        if path in OTHER_SOLUTIONS:
+            marks.append(pytest.mark.soak)
+        return pytest.param(path, marks=marks)
     if path.parent.name == LAB_WITH_CHECKED_MISTAKES:
         return pytest.param(path)
     return in_soak(path)
+
+
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.parametrize("path", OTHER_SOLUTIONS, ids=lambda path: path.parent.name)
+def test_solution_matches_its_transcript(path: Path, rewrite: bool) -> None:
+    with closing(words.Desk(path.parent)) as desk:
+        transcript.run(path, partial(words.execute, desk), rewrite=rewrite)
+    outputs = [exchange.expected for exchange in transcript.parse(path.read_text()) if exchange.command]
+    assert outputs[-1] == ["the end"], "a solution goes the whole way"
 
 
 @pytest.mark.django_db(transaction=True)
