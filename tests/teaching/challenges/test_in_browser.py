@@ -26,6 +26,7 @@ def scrolls(element: Locator) -> bool:
     return element.evaluate("(element) => element.scrollHeight > element.clientHeight")
 
 
+@pytest.mark.soak
 def test_a_game_pauses_on_a_reload_and_stops_at_its_end(empty_machine: Machine, browser: Browser) -> None:
     origin = f"http://127.0.0.1:{empty_machine.port}"
     with browser.new_context(base_url=origin, viewport=LAPTOP) as context:
@@ -104,6 +105,7 @@ def test_a_second_click_opens_no_second_game(empty_machine: Machine, browser: Br
     assert len(empty_machine.control("GET")["clusters"]) == before + 1
 
 
+@pytest.mark.soak
 def test_a_reset_from_the_menu_on_a_phone_offers_another_game(
     empty_machine: Machine,
     browser: Browser,

@@ -55,6 +55,7 @@ def test_the_start_page_offers_no_assignment_that_opens_later(work):
     assert f"/me/assignments/{work.number}/open" in work.browser.get("/challenge/").text
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("seconds", "phase"),
     [(0, Phase.READY), (20, Phase.PAUSED), (180, Phase.FINISHED)],
@@ -67,6 +68,7 @@ def test_resuming_the_class_leaves_the_clock_to_the_player(work, game, seconds, 
     assert game.progress.phase == phase
 
 
+@pytest.mark.soak
 def test_a_cluster_that_is_explored_resumes_with_the_class(work, game):
     game.start()
     game.run(180)
@@ -76,6 +78,7 @@ def test_a_cluster_that_is_explored_resumes_with_the_class(work, game):
     assert not game.cluster.paused
 
 
+@pytest.mark.soak
 def test_the_result_does_not_blame_the_player_for_a_pause_of_the_class(work, game):
     game.start()
     game.run(20)
@@ -88,6 +91,7 @@ def test_the_result_does_not_blame_the_player_for_a_pause_of_the_class(work, gam
     assert "You paused" not in game.panel()
 
 
+@pytest.mark.soak
 def test_the_pages_of_the_class_work_with_a_game(work, game):
     game.start()
     game.run(20)
@@ -117,6 +121,7 @@ def test_an_exam_closes_the_game(work, game):
     assert statuses_of(game, work.browser) == {403}
 
 
+@pytest.mark.soak
 def test_deleting_the_assignment_deletes_the_game(game):
     assignments.delete(AssignmentWork.objects.get().classroom)
     assert not ChallengeRun.objects.exists()

@@ -75,7 +75,8 @@ def from_card(view):
     return Action(Verb.BIND, action.subject, node)
 
 
-@pytest.mark.parametrize("seed", sweep(SEEDS, [1]))
+@pytest.mark.soak
+@pytest.mark.parametrize("seed", SEEDS)
 def test_doing_nothing_is_clearly_worse_than_careful_play(seed):
     simulation = simulation_of(seed)
     idle, advised, quick = (Person(simulation.state, name) for name in ("idle", "advised", "quick"))

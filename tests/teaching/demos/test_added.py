@@ -57,6 +57,7 @@ def test_folder_is_listed_as_its_files_are_now(client, folder):
     assert "My title" not in page
 
 
+@pytest.mark.soak
 def test_commands_find_a_demo_by_name_and_by_folder(folder, capsys):
     call_command("demo", "export", "my-demo", folder / "out.html")
     call_command("lab", "check", "my-demo")
@@ -66,6 +67,7 @@ def test_commands_find_a_demo_by_name_and_by_folder(folder, capsys):
     assert "01 My Demo.TXT: OK, 2 scenes\n" * 2 + "bad.txt:8: scene 2: " in capsys.readouterr().out
 
 
+@pytest.mark.soak
 def test_run_outlasts_its_script(client):
     page = present(client, name="Größe (2).txt", encoding="utf-8-sig").url
     assert "My title" in client.get(page).text
@@ -115,6 +117,7 @@ def test_upload_is_private_until_its_owner_shares_it(settings):
     assert member.post("/scripts/talk/").status_code == 302
 
 
+@pytest.mark.soak
 def test_lab_form_takes_demos():
     owner = login("grace")
     demos = {"talks/One.txt": SCRIPT, "talks/de.po": GERMAN, "answers.txt": "# A\n# B\n\n> kubectl get ns"}
@@ -135,6 +138,7 @@ def test_wrong_output_is_refused_with_its_line(client):
     assert added_files() == []
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("demos", "warning", "kept"),
     [
@@ -163,6 +167,7 @@ def test_zip_of_the_same_name_deletes_no_lab_on_a_server_without_logins(client):
     assert "mine" in lab_names()
 
 
+@pytest.mark.soak
 def test_private_demo_does_not_hide_another_numbered_one(settings):
     settings.IS_SHARED = True
     first, second = login("grace"), login("colleague")

@@ -13,6 +13,7 @@ pytestmark = pytest.mark.django_db(transaction=True)
 ROLES_ASKED = (ManualRole.REPLICA_SET, ManualRole.SCHEDULER, ManualRole.NODE_LIFECYCLE)
 
 
+@pytest.mark.soak
 def test_each_choice_at_a_question_can_be_sent_and_undone():
     play, driver = shown(script_named("by-hand"))
     roles, sent = iter(ROLES_ASKED), []

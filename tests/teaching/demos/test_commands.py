@@ -24,6 +24,7 @@ def script(tmp_path):
     return tmp_path / "own.txt"
 
 
+@pytest.mark.soak
 def test_translated_export_needs_no_instance(script, tmp_path, settings):
     (tmp_path / "other.txt").write_text(SCRIPT.replace("My title", "Other title"))
     call_command("lab", "messages", script, "de")

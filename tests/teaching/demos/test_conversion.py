@@ -88,6 +88,7 @@ def test_command(before, after):
     assert convert_demo(text) == text
 
 
+@pytest.mark.soak
 @plays
 @pytest.mark.parametrize(("lines", "output"), OUTPUTS.items())
 def test_last_command_prints_the_same(lines, output):

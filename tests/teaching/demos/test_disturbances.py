@@ -60,7 +60,7 @@ def disturb(kind: str, play: Playback, driver: DemoCluster, random: Random) -> N
         assert not play.is_off_script
 
 
-@pytest.mark.parametrize("name", sweep(NAMES, ["apply", "election"]))
+@pytest.mark.parametrize("name", sweep(NAMES, ["election"]))
 def test_captions_hold_after_disturbances(name: str) -> None:
     script, drawn, random = script_named(name), drawn_in(name), Random(f"{name} {SEED}")
     plan = list(zip(random.sample(range(len(script.acts)), len(DISTURBANCES)), DISTURBANCES, strict=True))

@@ -19,7 +19,6 @@ from core.teaching.demos.playback import Playback
 from core.teaching.demos.script import parse_script
 from core.teaching.demos.views import start_demo
 from tests.support.machine import eventually
-from tests.support.soak import in_soak
 from tests.support.teaching.labs.playing import settle, shown
 from tests.support.teaching.labs.script_lines import demo_text
 from tests.support.teaching.labs.words import PlayedWorld
@@ -86,6 +85,7 @@ def test_time_that_the_presenter_lets_pass_is_undone():
     assert driver.now() == held
 
 
+@pytest.mark.soak
 def test_presenter_switches_pausing_unless_the_script_decides():
     for options, speed in (("", 5), ("--pause-scenes yes", 0)):
         play, driver = begin(options=options)
@@ -144,6 +144,7 @@ def test_live_line_does_not_replace_the_cluster_and_a_jump_keeps_the_shell():
     assert Cluster.read(play.row.cluster_id).paused
 
 
+@pytest.mark.soak
 def test_skip_interrupts_a_live_line():
     play = live("> kubectl create configmap a; sleep 300; echo done")
     play.go_on(0)
@@ -209,6 +210,7 @@ def test_change_stops_a_scene_that_waits_for_it():
     assert (play.caption, play.is_off_script) == ("Scene 1.", True)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("method", "pauses"), [("_begin_next", "yes"), ("_hold", "yes"), ("_save", "yes"), ("_save", "no")]
 )
@@ -244,7 +246,8 @@ def test_error_in_a_transaction_releases_the_claim():
     assert (play.row.act, play.is_waiting) == (0, False)
 
 
-@pytest.mark.parametrize("seed", [1, in_soak(2)])
+@pytest.mark.soak
+@pytest.mark.parametrize("seed", [1, 2])
 def test_each_line_takes_effect_once_after_random_moves_and_crashes(seed):
     (play, driver), rng = begin(), random.Random(seed)
     for _ in range(12):
@@ -287,6 +290,7 @@ def test_terminal_has_the_variables_and_the_namespace_of_the_scene():
         assert terminal.run(line).out == "one\n"
 
 
+@pytest.mark.soak
 def test_replays_leave_no_checkpoints_that_would_displace_a_detour():
     play, _ = begin()
     counts = set()

@@ -145,6 +145,7 @@ def test_scene_shows_its_command_then_its_changes_then_its_caption(page: Page, f
     expect(page.locator("#stage[data-running]")).to_have_count(0)
 
 
+@pytest.mark.soak
 def test_question_hides_timers_and_gauges(page: Page, folder: Path) -> None:
     answers = {1: ["Ready for", "CPUs"], 3: ["NotReady in", "requested", "min. 1 available"], 5: ["NotReady in"]}
     for question, texts in answers.items():
@@ -154,6 +155,7 @@ def test_question_hides_timers_and_gauges(page: Page, folder: Path) -> None:
             assert shown == ([] if number == question else texts), f"scene {number}"
 
 
+@pytest.mark.soak
 def test_caption_does_not_wait_for_a_picture_that_stays_the_same(page: Page, folder: Path) -> None:
     open_scene(page, folder / "en.html", 2)
     page.keyboard.press("ArrowRight")
@@ -161,6 +163,7 @@ def test_caption_does_not_wait_for_a_picture_that_stays_the_same(page: Page, fol
     assert settled(page) == 3
 
 
+@pytest.mark.soak
 def test_keys_buttons_and_addresses(page: Page, folder: Path) -> None:
     page.goto(f"{folder.as_uri()}/en.html#nonsense")
     presses = [("ArrowLeft", 1), ("Space", 0), ("PageDown", 2), ("End", LAST), ("ArrowRight", LAST)]
@@ -188,11 +191,13 @@ def test_text_stays_text_and_every_control_works(page: Page, folder: Path) -> No
     assert not violations(page)
 
 
+@pytest.mark.soak
 def test_few_cards_are_enlarged(page: Page, folder: Path) -> None:
     open_scene(page, folder / "en.html", 7)
     assert page.locator("#application-graph").evaluate("(svg) => svg.getScreenCTM().a") > 2
 
 
+@pytest.mark.soak
 def test_one_run_gives_each_language(page: Page, folder: Path) -> None:
     open_scene(page, folder / "de.html", 4)
     expect(page.locator("#application-graph")).to_contain_text("iptables-Regeln")
@@ -200,6 +205,7 @@ def test_one_run_gives_each_language(page: Page, folder: Path) -> None:
     expect(page.get_by_role("button", name="Lizenzen")).to_be_visible()
 
 
+@pytest.mark.soak
 def test_autoplay_loops_until_you_pause_it(page: Page, folder: Path) -> None:
     page.goto(f"{folder.as_uri()}/en.html?autoplay#{LAST}")
     page.clock.run_for(3000)
@@ -220,6 +226,7 @@ def test_plays_in_a_frame_without_an_address(page: Page, folder: Path) -> None:
     expect(page.frame_locator("iframe").locator("#caption .say")).to_have_text("Two Pods run.")
 
 
+@pytest.mark.soak
 def test_prints_one_landscape_page_for_each_scene(page: Page, folder: Path) -> None:
     page.set_viewport_size({"width": 390, "height": 844})
     page.goto(f"{folder.as_uri()}/en.html#2")
@@ -234,6 +241,7 @@ def test_prints_one_landscape_page_for_each_scene(page: Page, folder: Path) -> N
     expect(pages.nth(2).locator("#caption .say")).to_have_css("font-family", re.compile("^Inter"))
 
 
+@pytest.mark.soak
 def test_cluster_keeps_running_below_a_caption(page: Page, folder: Path) -> None:
     open_scene(page, folder / "watch.html", 1)
     expect(page.locator(READY_PODS)).to_have_count(0)
@@ -242,18 +250,21 @@ def test_cluster_keeps_running_below_a_caption(page: Page, folder: Path) -> None
     expect(page.locator(READY_PODS)).to_be_visible()
 
 
+@pytest.mark.soak
 def test_file_that_is_too_large_loses_motion_but_no_scene(page: Page, folder: Path) -> None:
     assert (folder / "small.html").stat().st_size <= (folder / "watch.html").stat().st_size - 1000
     open_scene(page, folder / "small.html", 2)
     expect(page.locator(READY_PODS)).to_be_visible()
 
 
+@pytest.mark.soak
 def test_fault_is_labeled_as_an_action_of_the_simulator(page: Page, folder: Path) -> None:
     open_scene(page, folder / "long.html", 2)
     commands = ["Simulator action: kill node/worker-1", "kubectl get service kubernetes -o yaml"]
     expect(page.locator(".typed b")).to_have_text(commands)
 
 
+@pytest.mark.soak
 def test_long_output_scrolls_and_leaves_room_for_the_diagram(page: Page, folder: Path) -> None:
     open_scene(page, folder / "long.html", 1)
     assert page.evaluate("document.querySelector('#caption').offsetHeight / innerHeight") < 0.5
@@ -276,6 +287,7 @@ def test_print_shrinks_long_output_and_panels(page: Page, folder: Path) -> None:
     assert [pane.evaluate(hidden) for pane in panes.all()] == [[0, 0], [0, 0]]
 
 
+@pytest.mark.soak
 def test_space_goes_forward_after_a_click_on_back(page: Page, folder: Path) -> None:
     open_scene(page, folder / "en.html", 3)
     page.get_by_role("button", name="Back").click()
@@ -289,6 +301,7 @@ def test_file_has_a_warning_about_its_size(folder: Path) -> None:
     assert "even without motion" in (folder / "large.html").read_text()
 
 
+@pytest.mark.soak
 def test_policy_of_a_host_leaves_only_the_title_and_advice(folder: Path) -> None:
     def visit(policy: str, body: str) -> Page:
         page = browser.new_page()

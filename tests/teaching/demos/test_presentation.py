@@ -48,6 +48,7 @@ def pictures(scenes: list[str]) -> list[Presentation]:
         return [demo.playback.presentation for _ in filter(None, demo.steps())]
 
 
+@pytest.mark.soak
 def test_scene_draws_what_its_commands_touched() -> None:
     shown = pictures([lines for lines, _ in SCENES])
     assert [" ".join([each.level, *each.parts, *each.focus]) for each in shown] == [text for _, text in SCENES]

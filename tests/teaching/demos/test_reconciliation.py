@@ -69,6 +69,7 @@ def live_pages(script: Script) -> Iterator[Responses]:
             yield {LIVE + path: client.get(LIVE + path).content for path in paths}
 
 
+@pytest.mark.soak
 @pytest.mark.system
 def test_the_live_page_and_the_export_draw_it_for_one_scene(tmp_path: Path) -> None:
     script, path = script_with("replicaset deployments/default/web"), tmp_path / "demo.html"

@@ -16,7 +16,6 @@ from core.teaching.demo_saving import jobs
 from core.teaching.drills.saving.capture import capture
 from core.teaching.scripts.virtual_cluster import START, VirtualCluster
 from core.terminal.workstation import user_log
-from tests.support.soak import cases
 from tests.support.teaching.labs.saving_demos import enter, omissions, played, save, saved_in_this_process, wait
 from tests.support.terminal.workstation.learner import learner_at
 from tests.support.web.dashboard.hand import kubectl
@@ -60,6 +59,7 @@ def test_log_has_the_status_of_each_command_in_each_terminal():
     ]
 
 
+@pytest.mark.soak
 def test_setting_in_a_secret_does_not_break_a_manifest(client, tmp_path):
     world = World(members=1, workers=0)
     with learner_at(world) as shell:
@@ -74,6 +74,7 @@ def test_setting_in_a_secret_does_not_break_a_manifest(client, tmp_path):
     )
 
 
+@pytest.mark.soak
 def test_node_pool_in_the_script_is_not_listed_as_omitted():
     world = World(members=1, workers=1, options=ClusterOptions(autoscale=(1, 2)))
     with learner_at(world) as shell:
@@ -114,6 +115,7 @@ def test_script_is_played_after_its_last_substitution(tmp_path, monkeypatch):
     assert played(saved_in_this_process(world), tmp_path) == [("echo kept", "kept")]
 
 
+@pytest.mark.soak
 def test_what_came_before_the_reset_is_kept_or_listed(client, tmp_path):
     world = World(members=1, workers=1)
     act(world.cluster, "add", "node/extra-9", now=world.clock.now)
@@ -134,6 +136,7 @@ def test_what_came_before_the_reset_is_kept_or_listed(client, tmp_path):
     ]
 
 
+@pytest.mark.soak
 def test_changed_and_deleted_files_of_a_node_are_listed(client):
     world = World(members=1, workers=1)
     with learner_at(world) as shell:
@@ -197,7 +200,8 @@ def random_session(random):
         yield name, command and f"true n{number}; {command}"
 
 
-@pytest.mark.parametrize("seed", cases(1, 40))
+@pytest.mark.soak
+@pytest.mark.parametrize("seed", range(40))
 def test_each_command_of_a_random_session_keeps_its_result_or_is_listed(client, tmp_path, seed):
     world, statuses = World(members=1, workers=0), {}
     with learner_at(world) as shell:
@@ -214,6 +218,7 @@ def test_each_command_of_a_random_session_keeps_its_result_or_is_listed(client, 
         assert results.get(marker) == bool(status) or (is_listed and not results.get(marker)), response.text
 
 
+@pytest.mark.soak
 def test_edit_of_cluster_info_is_captured_with_the_new_authority():
     world = World(members=1, workers=0, layout="kubeadm")
     wait(world, 40)

@@ -29,6 +29,7 @@ pytestmark = pytest.mark.django_db(transaction=True)
 SETTINGS = "apiVersion: v1\nkind: ConfigMap\n\n# a comment\nmetadata: {name: settings}\ndata: {color: %s}\n"
 
 
+@pytest.mark.soak
 def test_messy_session_plays_again(client, tmp_path):
     world = World(members=3, workers=2, seed=7)
     kubectl(world, "create deployment web --image=nginx:1.27")
@@ -169,6 +170,7 @@ def test_script_has_no_credential_that_no_secret_stores(client):
     assert [each for each in ("a=$X", "> ssh", "Token: false", "password=keys/a") if each not in text] == []
 
 
+@pytest.mark.soak
 def test_each_secret_value_has_its_own_placeholder(client, tmp_path):
     world = World(members=1, workers=0)
     kubectl(world, "create secret generic a --from-literal=password=hunter-1")
@@ -180,6 +182,7 @@ def test_each_secret_value_has_its_own_placeholder(client, tmp_path):
     assert outputs == ["REDACTED0001", "REDACTED0002", "REDACTED0001"]
 
 
+@pytest.mark.soak
 def test_settings_and_earlier_files_are_listed(client):
     world = World(members=1, workers=1, without=("metrics-server",))
     wait(world, 5)
@@ -190,6 +193,7 @@ def test_settings_and_earlier_files_are_listed(client):
     assert listed == ["add-on/metrics-server", "admission/AlwaysPullImages", "node:/srv/old"]
 
 
+@pytest.mark.soak
 def test_canceled_drain_is_a_scene(client, tmp_path):
     world = World(members=1, workers=1)
     kubectl(world, "create deployment web --image=nginx:1.27")

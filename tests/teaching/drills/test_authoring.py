@@ -15,6 +15,7 @@ from core.teaching.exercise_format.loading.loader import read_lab, source_texts
 from core.teaching.exercise_format.loading.registry import DRILLS, drill_catalog, lab_catalog
 from core.teaching.exercise_format.loading.translatable import texts_of
 from core.teaching.parsing.fields import BadLab
+from tests.support.soak import sweep
 from tests.support.teaching.labs.drills.proving import FOLDERS
 
 SAMPLE = DRILLS / "37-service-unreachable"
@@ -91,6 +92,7 @@ late 0/1 Pending
 }
 
 
+@pytest.mark.soak
 def test_check_reports_all_problems_in_one_run(tmp_path):
     for name, text in FILES.items():
         (tmp_path / name).write_text(text)
@@ -159,7 +161,7 @@ def test_translator_sees_the_variables():
     assert any("`{{namespace}}` refuses connections on port {{port}}" in text.words for text in source_texts(SAMPLE))
 
 
-@pytest.mark.parametrize("folder", FOLDERS, ids=lambda folder: folder.name)
+@pytest.mark.parametrize("folder", sweep(FOLDERS, FOLDERS[:3]), ids=lambda folder: folder.name)
 def test_translator_sees_every_text_of_a_built_in_exercise(folder):
     lab = read_lab(folder)
     extracted = {lab.drill.variant.fill(text.words) for text in source_texts(folder)}

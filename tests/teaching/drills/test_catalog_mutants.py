@@ -6,10 +6,8 @@ from core.teaching.drills.mutants.registry import MUTATIONS
 from core.teaching.drills.mutants.report import check_mutants
 from core.teaching.drills.proofs import SEEDS, seeds_to_prove
 from core.teaching.exercise_format.loading.loader import lab_name
-from tests.support.soak import in_soak, sweep
+from tests.support.soak import in_soak
 from tests.support.teaching.labs.drills.proving import FOLDERS, folder_named
-
-CHECKED = [folder_named("deployment-has-no-pods")]
 
 
 def assert_no_problems(folder, mutations):
@@ -19,7 +17,8 @@ def assert_no_problems(folder, mutations):
     return notes
 
 
-@pytest.mark.parametrize("folder", sweep(FOLDERS, CHECKED), ids=lab_name)
+@pytest.mark.soak
+@pytest.mark.parametrize("folder", FOLDERS, ids=lab_name)
 def test_only_recorded_mutants_survive(folder):
     assert_no_problems(folder, tuple(MUTATIONS))
 

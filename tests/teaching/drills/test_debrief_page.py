@@ -28,7 +28,7 @@ pytestmark = pytest.mark.django_db(transaction=True)
 
 FIRST_LINK = "  - say: A customer asks for a session that starts slowly.\n"
 TABLES = {"pod": "pods", "node": "nodes", "service": "services"}
-CHECKED = [folder_named(NAME), folder_named("every-page-is-not-found")]
+CHECKED = [folder_named(NAME)]
 
 
 def unpacked(packed):
@@ -77,6 +77,7 @@ def test_outage_opens_with_failures_and_each_link_has_a_time_and_a_drawn_subject
             assert any(re.fullmatch(pattern, each) for each in drawn), f"{link.say} {subject}"
 
 
+@pytest.mark.soak
 def test_link_without_highlights_shows_the_objects_that_make_it_true():
     drill = DrillLab(lab_named(NAME, SEED))
     first_progress = untouched_run()[0]
@@ -97,6 +98,7 @@ def test_mistake_in_a_link_is_reported(tmp_path, field, error):
     assert any(error in str(each) for each in raised.value.problems)
 
 
+@pytest.mark.soak
 def test_proof_rejects_a_highlight_that_is_not_drawn_at_that_time(tmp_path):
     drill = edited_outage(tmp_path, FIRST_LINK, f"{FIRST_LINK}    highlight: [node/worker-9]\n")
     (problem,) = (note.text for note in prove_chain(drill) if note.is_problem)
@@ -130,6 +132,7 @@ def test_only_an_exercise_with_users_opens_with_their_bar(tmp_path):
     assert read_lab(scripts.parent).has_users
 
 
+@pytest.mark.soak
 @pytest.mark.usefixtures("cached_untouched_run")
 def test_debrief_starts_with_the_chain_and_the_repair(learner, client):
     learner.do("debrief")

@@ -40,6 +40,7 @@ def test_only_a_task_names_the_wrong_setting(tmp_path, kind, reason):
     assert not is_about_status(reason)
 
 
+@pytest.mark.soak
 def test_every_built_in_goal_has_a_sentence_without_an_expression():
     drills = [DrillLab(lab) for lab in drill_catalog().labs.values()]
     steps = [step for path in CATALOGUE.glob("*/lab.yaml") for step in read_lab(path.parent).steps]

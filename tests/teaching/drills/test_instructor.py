@@ -33,6 +33,7 @@ def test_instructors_damage_does_not_fail_a_repair(learner):  # noqa: F811
     assert result_of(learner.run).is_repaired
 
 
+@pytest.mark.soak
 def test_deleted_namespace_comes_back_with_its_objects(learner):  # noqa: F811
     learner.repair()
     world = world_of(learner.run)
@@ -79,6 +80,7 @@ def test_an_undo_that_the_cluster_refuses_gives_no_verdict(learner):  # noqa: F8
     assert learner.run.steps["repair"]["verdict"] == ["not evaluated"]
 
 
+@pytest.mark.soak
 def test_an_exam_task_does_not_fail_after_the_instructor_deleted_a_claim(four_tasks, client):  # noqa: F811
     candidate = Candidate(client)
     candidate.open(1)

@@ -100,6 +100,7 @@ def solution(tmp_path_factory):
     return Solution(drill.scripts.repairs[0], broken, drill.expectations(broken.state.time, broken.baseline))
 
 
+@pytest.mark.soak
 def test_command_prints_its_progress_and_fails_for_a_survivor(tmp_path):
     folder, out = write_task(tmp_path, REPAIR), io.StringIO()
     with pytest.raises(CommandError, match="1 of 1 failed"):
@@ -109,6 +110,7 @@ def test_command_prints_its_progress_and_fails_for_a_survivor(tmp_path):
     assert "mode: scripts.txt:1: the mutant “drop-step 2 in write” earns full points." in out.getvalue()
 
 
+@pytest.mark.soak
 def test_record_accepts_a_survivor_and_is_stale_without_one(tmp_path):
     names = ["drop-step 2 in write", "drop-step 4 in write", "drop-stop 2 in write"]
     folder = write_task(tmp_path, REPAIR + "".join(f"== valid: {name}\nIt is optional.\n" for name in names))
@@ -160,6 +162,7 @@ EFFECTS = {
 }
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("mutation", EFFECTS)
 def test_mutants_have_their_effect_outside_a_check(solution, mutation):
     """A mutant without an effect would lose points whatever the check does."""

@@ -1,5 +1,6 @@
 """On a small laptop, an outage opens with its failures, and each link of its debrief has its diagram."""
 
+import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, Page, expect
 
@@ -18,6 +19,7 @@ def start_drill(page: Page, machine: Machine, name: str) -> None:
     page.wait_for_url(f"**/clusters/{name}/lab/", timeout=TIMEOUT)
 
 
+@pytest.mark.soak
 def test_failures_are_in_sight_and_the_chain_shows_the_leaked_pods(empty_machine: Machine, browser: Browser) -> None:
     with browser.new_page(viewport={"width": 1366, "height": 650}, reduced_motion="reduce") as page:
         start_drill(page, empty_machine, NAME)

@@ -92,6 +92,7 @@ def test_task_cannot_be_an_outage(tmp_path):
         with_chain(tmp_path, "true", "false", kind="task")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("seconds", "error"),
     [
@@ -114,6 +115,7 @@ def test_proof_rejects_an_outage_that_counts_as_restored_without_a_repair(tmp_pa
     assert any("must fail an earlier goal" in note.text for note in prove(lesson.parent, 1))
 
 
+@pytest.mark.soak
 def test_learner_restores_the_service_and_then_prevents_the_next_outage(learner, client):
     work(learner, "kubectl get pods", 300)
     assert RESTORED not in learner.check()
@@ -139,6 +141,7 @@ def test_learner_restores_the_service_and_then_prevents_the_next_outage(learner,
     assert "repair" in learner.graded()
 
 
+@pytest.mark.soak
 @pytest.mark.usefixtures("cached_untouched_run")
 def test_debrief_has_no_chart_without_the_first_request_counts(learner):
     work(learner, "kubectl get pods", 30)
@@ -149,6 +152,7 @@ def test_debrief_has_no_chart_without_the_first_request_counts(learner):
     assert "not enough request counts" in learner.column()
 
 
+@pytest.mark.soak
 @pytest.mark.usefixtures("cached_untouched_run")
 def test_time_after_the_removal_of_the_users_is_not_compared(learner):
     work(learner, "kubectl get pods", 42)
@@ -169,6 +173,7 @@ def test_stalled_comparison_is_repeated_and_a_failed_one_is_not(learner, monkeyp
     assert [comparison(learner) for _ in range(3)] == [{}, {"times": {}}, {"times": {}}]
 
 
+@pytest.mark.soak
 def test_check_runs_during_the_comparison(learner, monkeypatch):
     started, checked = Event(), Event()
     monkeypatch.setattr("core.teaching.drills.kind.compare", lambda _: started.set() or checked.wait(30))
@@ -181,6 +186,7 @@ def test_check_runs_during_the_comparison(learner, monkeypatch):
     checks.wait(f"comparison-{learner.run.pk}")
 
 
+@pytest.mark.soak
 def test_comparison_ends_at_its_cpu_limit(monkeypatch):
     monkeypatch.setattr(outage_debrief, "process_time", iter([0, 1, 2, 21]).__next__)
     *progress, result = outage_debrief.do_nothing(DrillLab(lab_named(NAME)), START, 1000)

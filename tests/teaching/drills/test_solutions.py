@@ -1,11 +1,10 @@
-"""False solutions of the built-in drills lose points, and unusual ones pass. `make check` takes a sample."""
+"""False solutions of the built-in drills lose points, and unusual ones pass."""
 
 import random
 
 import pytest
 
 from core.teaching.exercise_format.loading.loader import lab_name
-from tests.support.soak import sweep
 from tests.support.teaching.labs.drills.proving import FOLDERS
 from tests.support.teaching.labs.drills.solutions.grading import grade
 from tests.support.teaching.labs.drills.solutions.parsing import CASES, read_solutions
@@ -17,7 +16,8 @@ BY_NAME = {folder.name: folder for folder in FOLDERS}
 FOLDERS = [BY_NAME[name] for name in NAMES]
 
 
-@pytest.mark.parametrize("folder", sweep(FOLDERS, FOLDERS[:1]), ids=lab_name)
+@pytest.mark.soak
+@pytest.mark.parametrize("folder", FOLDERS, ids=lab_name)
 def test_solutions_get_their_results(folder):
     solutions = list(read_solutions(folder))
     results = list(grade(folder, solutions))

@@ -49,6 +49,7 @@ def test_each_cluster_repair_needs_a_node_or_etcd(catalog):
     assert [name for name, commands in solutions.items() if "ssh " not in commands and "etcdctl" not in commands] == []
 
 
+@pytest.mark.soak
 def test_cka_exams_have_a_cluster_repair_and_share_tasks_with_the_ckad(catalog):
     drawn = set()
     for seed in range(50):

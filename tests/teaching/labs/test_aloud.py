@@ -59,6 +59,7 @@ def test_axe_finds_nothing_in_a_resilience_step(empty_machine: Machine, browser:
     page.close()
 
 
+@pytest.mark.soak
 def test_axe_finds_nothing_in_a_written_answer_or_in_save_as_drill(empty_machine: Machine, browser: Browser) -> None:
     page = browser.new_page(viewport={"width": 1280, "height": 800}, reduced_motion="reduce")
     home = f"http://127.0.0.1:{empty_machine.port}"

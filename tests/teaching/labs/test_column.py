@@ -100,6 +100,7 @@ def test_result_leaves_the_footer_with_its_step_also_in_an_idle_cluster():
         assert "That is Docker" in column(player)
 
 
+@pytest.mark.soak
 def test_timeout_that_is_too_short_is_measured_named_and_reset():
     with playing("operations-cascading-failures") as player:
         column(player, "open slow", "kubectl set env deployment/payments BANK_DELAY=2s", "run 90s")

@@ -102,6 +102,7 @@ def queue(monkeypatch):
     return waiting
 
 
+@pytest.mark.soak
 def test_a_sub_path_mount_needs_a_restart(home):
     assert problems(home, CAFE, f"{EDIT}{RESTART}> next\n") == ""
     found = problems(home, CAFE, f"{EDIT}> next\n")

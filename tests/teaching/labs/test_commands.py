@@ -60,6 +60,7 @@ def test_commands_are_found_with_the_text_that_belongs_to_them() -> None:
     assert apply.endswith("\nEOF")
 
 
+@pytest.mark.soak
 @pytest.mark.django_db(transaction=True)
 def test_built_in_kubectl_has_every_verb_and_flag_of_the_lessons() -> None:
     client = client_of(World(workers=0))

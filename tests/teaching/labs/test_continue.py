@@ -45,7 +45,9 @@ def passed_steps(name):
     return {step.id: {"passed": 1.0} for step in lab_named(name).steps}
 
 
-@pytest.mark.parametrize(("who", "ending"), [in_soak("local", "debrief"), ("user", "check"), ("student", "debrief")])
+@pytest.mark.parametrize(
+    ("who", "ending"), [in_soak("local", "debrief"), ("user", "check"), in_soak("student", "debrief")]
+)
 def test_continue_leads_through_three_topics(client, settings, monkeypatch, who, ending):
     monkeypatch.setattr(jobs, "set_up", lambda drill: broken_cluster())
     monkeypatch.setattr(jobs, "judge", lambda *_: Verdict())

@@ -154,6 +154,7 @@ def test_a_make_step_shows_its_manifest_and_each_result_once(page: Page) -> None
     expect(text).to_contain_text("image: nginx")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("locale", ["en"])
 def test_the_end_of_a_command_refreshes_a_file_goal(page: Page) -> None:
     page.route_web_socket(

@@ -180,6 +180,7 @@ def test_a_step_can_ask_for_the_incident_of_a_failure_that_the_lab_expects(write
         assert incidents_after(player, "next") == set()
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("fields", "has_advice"), [("", True), ("expected_failures: [node/worker-*]", False)])
 def test_the_line_advises_no_repair_for_a_subject_in_both_lists(fields, has_advice, write):
     with playing(write(f"expected_incidents: [node/worker-1]\n{fields}")) as player:
@@ -189,6 +190,7 @@ def test_the_line_advises_no_repair_for_a_subject_in_both_lists(fields, has_advi
     assert ("next" in report) == has_advice
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("fields", "has_report"), [("", True), (f"expected_failures: [{WEB}]", False)])
 def test_an_expected_failure_leaves_no_impact_report(write, fields, has_report):
     with playing(write(fields)) as player:
@@ -197,6 +199,7 @@ def test_an_expected_failure_leaves_no_impact_report(write, fields, has_report):
         assert ("pane" in report_after(player, "next", REPAIR, "run 20s", seen=seen)) == has_report
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("fields", "is_reported"), [("", True), (f"expected_failures: [{WEB}]", False)])
 def test_the_text_view_agrees(write, admin_client, fields, is_reported):
     with playing(write(fields)) as player:

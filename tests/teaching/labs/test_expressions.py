@@ -8,6 +8,7 @@ from core.lib.apimachinery import cel
 from core.teaching.expressions import compiling as expressions
 from core.teaching.expressions.cel_context import CelContext, mark
 from core.teaching.expressions.compiling import BadExpression, Expression, NotYet
+from tests.support.soak import in_soak
 from tests.support.web.dashboard.demo import moment_of
 from tests.support.world import World
 
@@ -80,7 +81,7 @@ def test_a_long_run_can_be_scanned():
     assert outcome("journal.filter(e, e.kind != 'fault' && e.code < 400).size()", {"journal": journal}) == "150000"
 
 
-@pytest.mark.parametrize("doubling", [".map(s, s + s)", ".map(s, [s, s])"])
+@pytest.mark.parametrize("doubling", [".map(s, s + s)", in_soak(".map(s, [s, s])")])
 def test_a_huge_result_is_stopped(doubling):
     assert "budget" in outcome(f"['abcdefgh']{doubling * 45}")
 

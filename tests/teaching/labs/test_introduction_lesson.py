@@ -50,6 +50,7 @@ def passages_on_screen(client, player):
     return passages(lesson_of(player.session) + "".join(client.get(url, {"name": name}).text for name in cards))
 
 
+@pytest.mark.soak
 @pytest.mark.django_db(transaction=True)
 def test_a_learner_reads_at_most_1200_words(client):
     """It counts each passage once: the steps, goals, results and ending, the card, and the line below the diagram."""
@@ -77,6 +78,7 @@ def test_no_step_has_a_command_a_manifest_or_a_terminal():
         assert (commands_in(texts), "```" in texts, step.presentation.layout) == ((), False, "diagram"), step.id
 
 
+@pytest.mark.soak
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize("component", ["apiserver", "controller-manager"])
 def test_each_set_up_restarts_a_component_that_the_learner_killed(component):
@@ -111,6 +113,7 @@ def test_only_a_lab_with_a_terminal_mentions_files_before_it_starts_over(layout,
         assert [word in dialog.lower() for word in ("files", "checkpoint")] == [has_files] * 2
 
 
+@pytest.mark.soak
 @pytest.mark.django_db(transaction=True)
 def test_the_line_counts_down_and_never_advises_repairing_the_node():
     def report_after(*commands):

@@ -66,6 +66,7 @@ def test_a_pass_in_an_exam_shows_on_the_path(client: Client):
     assert "Start again: " in client.get("/learn/topics/services/").text
 
 
+@pytest.mark.soak
 def test_both_searches_know_kinds_and_abbreviations(client: Client):
     expected = {
         "NetworkPolicy": "restrict-incoming-traffic",

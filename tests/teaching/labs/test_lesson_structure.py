@@ -36,6 +36,7 @@ def test_the_last_task_is_a_challenge_with_hints_and_no_instructions():
     assert [name for name, step in last.items() if len(step.hints) < 2 or WRITE.search(step.text)] == []
 
 
+@pytest.mark.soak
 @pytest.mark.django_db
 def test_no_lab_takes_over_five_minutes_more_than_teachers_have_planned():
     released = {name: lab for name, lab in labs().items() if name not in LATER_LABS}

@@ -75,6 +75,7 @@ def test_a_failed_check_links_to_the_step_and_the_documentation(learner):
     assert "https://kubernetes.io/docs/concepts/services-networking/service/" in column
 
 
+@pytest.mark.soak
 def test_every_teaching_step_can_be_read_without_a_run(client):
     for subject in (subject for topic in topics() for subject in topic.subjects if subject.lab in lab_names()):
         response = client.get(reverse("learn-step", args=[subject.lab, subject.step]))

@@ -16,7 +16,6 @@ from core.teaching.parsing.text import html
 from tests.support.axe import violations
 from tests.support.machine import Machine
 from tests.support.manual_pictures.teaching import post
-from tests.support.soak import in_soak
 from tests.support.teaching.labs.catalog import shared_lab
 from tests.support.teaching.labs.column import go_on
 from tests.support.web.dashboard.geometry import VIEWPORTS, cut_off_labels, overlapping_panes
@@ -93,7 +92,8 @@ def test_a_dragged_width_stays_and_read_on_covers_nothing(browser: Browser, empt
         assert page.locator("#lab-on").bounding_box()["y"] >= more["y"] + more["height"]
 
 
-@pytest.mark.parametrize("language", ["en", in_soak("de")])
+@pytest.mark.soak
+@pytest.mark.parametrize("language", ["en", "de"])
 def test_title_steps_and_back_stay_in_sight(browser: Browser, empty_machine: Machine, language: str) -> None:
     with lab_page(browser, empty_machine, language) as page:
         expect(page.locator("#lab-back")).to_be_hidden()
@@ -119,6 +119,7 @@ def test_title_steps_and_back_stay_in_sight(browser: Browser, empty_machine: Mac
         expect(page.locator("#lab article")).to_have_attribute("data-place", "2")
 
 
+@pytest.mark.soak
 def test_a_command_goes_into_the_terminal_without_running(browser: Browser, empty_machine: Machine) -> None:
     with lab_page(browser, empty_machine) as page:
         screen, commands = page.locator("#shell .xterm-rows"), page.locator("#lab-commands")

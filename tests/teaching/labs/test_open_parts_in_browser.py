@@ -32,6 +32,7 @@ def create_pod(cluster: Any, **options: Any) -> int:
     return cluster.session.post(f"{cluster.url}/api/v1/namespaces/default/pods", json=pod, **options).status_code
 
 
+@pytest.mark.soak
 def test_a_denied_request_ends_with_the_pass_and_with_the_step(empty_machine: Machine, browser: Browser) -> None:
     with browser.new_page(viewport=LAPTOP) as page:
         cluster = start(empty_machine, page, "denied", "terminal", 1, parts=["apiserver"])

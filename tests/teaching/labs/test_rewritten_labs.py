@@ -18,6 +18,7 @@ from core.teaching.runs.grading import grade
 from core.teaching.runs.progress import progress_of
 from core.teaching.runs.result import lab_of
 from core.web.common.access.visitor import Visitor
+from tests.support.soak import in_soak
 from tests.support.teaching.classroom.assignments import GOAL, QUESTION, Assigned
 from tests.support.teaching.labs.custom_lab import write_lab
 from tests.support.upgrade.clusters import FIXTURES
@@ -90,7 +91,7 @@ def test_a_submission_of_the_first_release_keeps_its_grade(rewrite):
         assert [row.passed for row in grade(file).rows] == [True] * 10
 
 
-@pytest.mark.parametrize("has_started", [True, False])
+@pytest.mark.parametrize("has_started", [True, in_soak(False)])
 def test_a_regrade_moves_to_a_rewritten_lab_only_before_anyone_starts(rewrite, has_started):
     work = Assigned(f"lab/{NAME}")
     edition = Assignment.objects.get().edition
@@ -103,6 +104,7 @@ def test_a_regrade_moves_to_a_rewritten_lab_only_before_anyone_starts(rewrite, h
     assert len(work.browser.get(work.open()).context["lab"].steps) == (10 if has_started else 2)
 
 
+@pytest.mark.soak
 def test_a_rewritten_lab_blocks_no_other_regrade(rewrite):
     work = Assigned(f"lab/{NAME}")
     work.open()
@@ -114,6 +116,7 @@ def test_a_rewritten_lab_blocks_no_other_regrade(rewrite):
     assert Assignment.objects.get(edition=started.edition) == started
 
 
+@pytest.mark.soak
 def test_an_unreadable_lab_does_not_count_as_rewritten(rewrite):
     Assigned(f"lab/{NAME}").open()
     folder = registry.current_folders([NAME])[NAME]

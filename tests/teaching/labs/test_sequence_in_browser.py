@@ -10,7 +10,6 @@ from playwright.sync_api import Browser, Locator, Page, expect
 from tests.support.axe import violations
 from tests.support.builders import make_pod
 from tests.support.machine import Machine
-from tests.support.soak import in_soak
 from tests.support.teaching.labs.column import go_on
 from tests.support.teaching.labs.small_lessons import task, write_steps
 from tests.support.teaching.labs.ticks import GIVES_UP_AFTER, WAIT_MAX, Tick, TickObserver
@@ -124,6 +123,7 @@ def overlap(first: Locator, second: Locator) -> bool:
     return all(a[start] < b[start] + b[size] and b[start] < a[start] + a[size] for start, size in sides)
 
 
+@pytest.mark.soak
 def test_one_explanation_points_at_the_new_pod_and_replays_the_change(learner: Learner) -> None:
     page, callout = learner.page, learner.page.locator("#explanation aside")
     learner.open("components")
@@ -239,7 +239,8 @@ def test_a_phone_has_the_result_in_the_lesson(learner: Learner) -> None:
     expect(learner.page.locator("#step-explanation")).to_be_visible()
 
 
-@pytest.mark.parametrize("script", ["location.reload()", in_soak("location.href = document.body.dataset.text")])
+@pytest.mark.soak
+@pytest.mark.parametrize("script", ["location.reload()", "location.href = document.body.dataset.text"])
 def test_the_grade_does_not_wait(learner: Learner, script: str) -> None:
     learner.stall_the_diagram()
     learner.while_watching(script)

@@ -8,8 +8,11 @@ import pytest
 from core.teaching.authoring.checking import check_lab
 from core.teaching.catalog import CATALOG
 from core.teaching.exercise_format.loading.loader import read_lab
+from tests.support.soak import sweep
 
 SHIPPED = sorted(path.parent for path in CATALOG.rglob("lab.yaml"))
+CHECKED = list({folder.parent: folder for folder in SHIPPED}.values())
+"""`make check` takes the last exercise of each folder of the catalog."""
 CHOICES = "choices: {stays: Stays, stops: Stops}"
 
 
@@ -28,7 +31,7 @@ def problems_of(folder, fields):
     return [str(problem) for problem in check_lab(folder)[1]]
 
 
-@pytest.mark.parametrize("folder", SHIPPED, ids=lambda folder: folder.name)
+@pytest.mark.parametrize("folder", sweep(SHIPPED, CHECKED), ids=lambda folder: folder.name)
 def test_a_copy_of_shipped_content_has_no_problems(folder, tmp_path):
     assert [str(each) for each in check_lab(shutil.copytree(folder, tmp_path / folder.name))[1]] == []
 

@@ -6,7 +6,6 @@ import pytest
 from playwright.sync_api import Browser, expect
 
 from tests.support.machine import Machine
-from tests.support.soak import sweep
 from tests.support.teaching.labs.catalog import CATALOGUE
 from tests.support.teaching.labs.hands import Mouse
 from tests.support.teaching.labs.player import Player
@@ -19,10 +18,10 @@ STEPS = [
     ("03-elections-and-terms", "Cut it off", "leader", "no leader"),
     ("admin-kustomize", "generate", r"(?s)9090.*9090", "Pending"),
 ]
-CHECKED = [case for case in STEPS if case[0] == "basics-pods"]
 
 
-@pytest.mark.parametrize("case", sweep(STEPS, CHECKED), ids=lambda case: case[0])
+@pytest.mark.soak
+@pytest.mark.parametrize("case", STEPS, ids=lambda case: case[0])
 def test_the_diagram_agrees_with_the_tick(empty_machine: Machine, browser: Browser, case: tuple[str, ...]) -> None:
     lab, step_id, shown, gone = case
     empty_machine.delete_clusters()

@@ -1,7 +1,7 @@
 """Labs in a real browser, from the home page to the last step, following each lab's `solution.txt`.
 
-`test_catalogue.py` plays all labs in virtual time. A browser adds the widgets and input devices. `make check` walks
-one lab with a touch screen, and `make soak` walks the others.
+`test_catalogue.py` plays all labs in virtual time. A browser adds the widgets and input devices. Only `make soak`
+walks these labs. `make check` walks one lab with the keyboard, in `tests/web`.
 """
 
 from pathlib import Path
@@ -13,7 +13,7 @@ from core.simulator.faults import VERBS
 from core.teaching.exercise_format.loading.registry import builtin_folders
 from tests.support.machine import Machine
 from tests.support.scenarios import transcript
-from tests.support.teaching.labs.catalog import CATALOGUE, shared_lab, sweep_of_labs
+from tests.support.teaching.labs.catalog import CATALOGUE, shared_lab
 from tests.support.teaching.labs.hands import Finger, Keys, Mouse
 from tests.support.teaching.labs.player import Player
 from tests.support.web.dashboard.staging import scripts_held
@@ -30,7 +30,6 @@ WALKED = {
 }
 OWN_KUBECTL = {"05-the-gatekeepers"}
 CONTROLS = {"kubectl": "terminal", "$": "terminal", **dict.fromkeys(VERBS, "fault button"), "hand-back": "card"}
-CASES = sweep_of_labs("03-elections-and-terms")
 
 
 def features(folder: Path) -> set[str]:
@@ -52,7 +51,8 @@ def test_walked_labs_use_every_feature_of_the_catalogue() -> None:
     assert set(WALKED.values()) == {Finger, Keys, Mouse}
 
 
-@pytest.mark.parametrize("folder", CASES, ids=lambda folder: folder.name)
+@pytest.mark.soak
+@pytest.mark.parametrize("folder", LABS, ids=lambda folder: folder.name)
 def test_lab_is_walked_from_first_to_last_step(empty_machine: Machine, browser: Browser, folder: Path) -> None:
     kind = WALKED.get(folder.name, Mouse)
     empty_machine.delete_clusters()  # those of the earlier labs would slow this one down
@@ -63,6 +63,7 @@ def test_lab_is_walked_from_first_to_last_step(empty_machine: Machine, browser: 
     assert not problems, f"{problems}\n{empty_machine.log()[-4000:]}"
 
 
+@pytest.mark.soak
 def test_go_on_counts_before_the_scripts_of_the_page_are_there(empty_machine: Machine, browser: Browser) -> None:
     page = browser.new_page()
     player = Player(empty_machine, Mouse(page), LABS[0])

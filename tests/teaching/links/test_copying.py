@@ -144,7 +144,7 @@ def assert_same_incidents(original):
     return copy
 
 
-@pytest.mark.parametrize("seed", cases(2, 20))
+@pytest.mark.parametrize("seed", cases(1, 20))
 def test_a_link_gives_the_same_incidents_in_a_new_cluster(seed):
     random = Random(seed)
     mistake, fault = MISTAKES[seed % len(MISTAKES)], FAULTS[seed % len(FAULTS)]
@@ -153,6 +153,7 @@ def test_a_link_gives_the_same_incidents_in_a_new_cluster(seed):
     assert copy.omitted == ["The data of Secrets, which is replaced with placeholders"]
 
 
+@pytest.mark.soak
 def test_a_link_repeats_an_experiment_of_chaos_mesh():
     assert_same_incidents(cluster_after(APPLICATION + NETWORK_CHAOS, members=1, workers=1))
 
@@ -170,6 +171,7 @@ def test_the_example_in_the_manual_opens():
         assert "Node worker-1: not responding" in incidents_of(cluster)[0]
 
 
+@pytest.mark.soak
 def test_a_link_repeats_the_edits_of_a_node_s_files():
     copy = assert_same_incidents(cluster_after(FILE_EDITS, members=1, workers=1, layout="kubeadm"))
     assert "schedular.conf" in copy.text
