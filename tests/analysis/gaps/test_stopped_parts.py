@@ -23,7 +23,7 @@ from tests.support.analysis.gaps import (
 from tests.support.builders import make_pod
 from tests.support.kubernetes.controllers.stage import deployment, service
 from tests.support.linux.programs.node.shell import on_node
-from tests.support.soak import in_soak
+from tests.support.soak import in_soak, sweep
 from tests.support.web.dashboard.demo import moment_of
 
 pytestmark = pytest.mark.django_db
@@ -202,6 +202,7 @@ def check(world, target, act, expected, verbs=("kill", "restart")):
     assert list(map(line_of, gaps_now(world))) == []
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("layout", ["managed", "kubeadm"])
 def test_a_settled_cluster_has_no_gap(layout):
     world = varied_world(layout)
@@ -235,7 +236,7 @@ def test_unusual_services_and_workloads_settle_without_a_gap():
     assert list(map(line_of, gaps_now(world))) == []
 
 
-@pytest.mark.parametrize("name", CASES)
+@pytest.mark.parametrize("name", sweep(CASES, checked=list(CASES)[::3]))
 def test_undone_work_is_a_gap_until_the_component_runs_again(name):
     check(varied_world(), *CASES[name])
 

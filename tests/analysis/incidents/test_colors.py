@@ -34,6 +34,7 @@ def crashing(world: World) -> None:
     world.run(30)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "failure",
     [

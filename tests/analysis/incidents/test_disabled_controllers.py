@@ -85,6 +85,7 @@ def test_a_disabled_pod_garbage_collector_is_not_expected_to_delete_a_pod():
     assert ask(view_of(world), subject).next == ()
 
 
+@pytest.mark.soak
 def test_a_controller_manager_that_no_kubelet_restarts_has_not_crashed():
     world = web_world("kubeadm")
     do(world, "kill kubelet/control-plane-1")
@@ -95,6 +96,7 @@ def test_a_controller_manager_that_no_kubelet_restarts_has_not_crashed():
     assert causes["controller-manager"].summary == "kubelet/control-plane-1 was killed by ann"
 
 
+@pytest.mark.soak
 def test_an_edit_of_the_flag_is_the_cause_of_what_fails_without_the_controller():
     world = web_world("kubeadm")
     shell(world, f"sed -i 's/tokencleaner/&,-serviceaccount/' {MANAGER}")
@@ -105,6 +107,7 @@ def test_an_edit_of_the_flag_is_the_cause_of_what_fails_without_the_controller()
     assert incident.cause.summary == f"root edited {MANAGER} on control-plane-1"
 
 
+@pytest.mark.soak
 def test_a_fault_stays_the_cause_on_the_nodes_that_still_have_its_flag():
     world = web_world("kubeadm", 3)
     do(world, "disable controller/deployment")

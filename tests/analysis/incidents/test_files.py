@@ -32,6 +32,7 @@ def world() -> World:
     return running("guestbook", "kubeadm")
 
 
+@pytest.mark.soak
 def test_an_edit_has_its_actor_time_and_diff_among_other_edits(world):
     ssh(world, CONTROL, f"sed -i s/100m/110m/ {SCHEDULER}", "bob")
     world.run(60)

@@ -12,6 +12,7 @@ from tests.support.traffic.clusters import view_of
 pytestmark = pytest.mark.django_db(transaction=True)
 
 
+@pytest.mark.soak
 def test_the_rollout_that_revealed_a_broken_configmap_is_not_confirmed():
     world = play(base(), *LATENT, 30)
     rollout = ChangeLog(view_of(world)).writes("deployments.apps", "default")[0]

@@ -52,6 +52,7 @@ def recorded_panes(world: World) -> list[str]:
     return [each["health"]["pane"] for each in content["explanations"]]
 
 
+@pytest.mark.soak
 def test_the_pane_becomes_the_impact_report():
     world = recovered()
     failed = totals(world, seconds=90).failed
@@ -84,6 +85,7 @@ def test_one_incident_ends_while_another_lasts():
     assert (report["incidents"], re.findall(r"Resolved: (\w+)", report["pane"])) == (1, ["scheduler"])
 
 
+@pytest.mark.soak
 def test_a_report_reads_the_past_only_once():
     world = recovered()
 
@@ -108,6 +110,7 @@ def test_an_exercise_hides_the_cause_of_an_ended_incident():
     assert "Resolved" not in get(world, "text/").text
 
 
+@pytest.mark.soak
 def test_history_marks_the_cause_of_an_ended_incident():
     with in_virtual_time(world := recovered()):
         markers = history_of(Cluster.read(world.cluster.pk), world.now)["markers"]
@@ -151,6 +154,7 @@ def test_undo_ends_the_incident(failure):
     assert undo(world, incident["cause"]) == 409
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("fault", "symptom"),
     [

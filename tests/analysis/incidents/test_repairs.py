@@ -96,6 +96,7 @@ def test_a_deployment_that_serves_with_too_few_pods_is_not_deleted():
     assert_refused(world, "delete Deployment app")
 
 
+@pytest.mark.soak
 def test_the_backend_of_a_failing_ingress_is_kept():
     world = run(web_cluster(), "create ingress app --rule=/=app:81", "expose deployment web --name=app --port=80")
     result = result_of(world, last_write(world, "services"), "object/ingresses.networking.k8s.io/default/app")
@@ -113,6 +114,7 @@ def test_ending_a_chaos_experiment_is_a_repair():
     assert undo(world, {"id": incident.cause.id}) == 204
 
 
+@pytest.mark.soak
 def test_a_failing_workload_is_not_scaled_to_zero():
     world = run(
         web_cluster(),
@@ -123,6 +125,7 @@ def test_a_failing_workload_is_not_scaled_to_zero():
     assert_refused(world, "stop Deployment app")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("resource", "namespace"), [in_soak("pods", "team"), in_soak("configmaps", "team"), ("namespaces", "")]
 )
@@ -161,6 +164,7 @@ def test_deleting_a_harmful_quota_is_a_repair_despite_other_problems():
     assert result_of(world, last_write(world, "resourcequotas"), WEB).outcome == Outcome.ENDS
 
 
+@pytest.mark.soak
 def test_a_related_creation_of_the_failing_workload_is_not_undone():
     world = run(web_cluster(), "create quota small --hard=pods=1", "create deployment app --image=nginx:1.27")
     change = last_write(world, "resourcequotas").together_with([last_write(world, "deployments.apps")])

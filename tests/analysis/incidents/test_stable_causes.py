@@ -149,6 +149,7 @@ def namespace_of(incident: Incident) -> str:
     return incident.problems[0].subject.split("/")[-2]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("cases", [in_soak(NEW), CHANGED, in_soak(CALLS)], ids=["new", "changed", "calls"])
 def test_each_moment_has_the_same_incident_in_any_wording(cases, monkeypatch):
     world, start = play(cases)

@@ -109,6 +109,7 @@ def test_one_incident_names_the_part_its_undone_work_and_its_users(fault, change
     assert ("Users are not affected." in line["detail"]) != fails
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("fault", "effect"),
     [
@@ -131,6 +132,7 @@ def test_without_undone_work_it_says_what_would_not_happen(fault, effect):
     assert report["detail"].endswith(f"{story.would_not_happen} Users are not affected.")
 
 
+@pytest.mark.soak
 def test_every_view_has_the_same_sentences():
     inject(world := web_cluster(), MANAGER)
     scale(world)
@@ -228,6 +230,7 @@ def test_the_requests_that_a_short_outage_has_lost_count_as_an_effect_on_users()
     assert "not affected" not in outlook_fields(view)["detail"]
 
 
+@pytest.mark.soak
 def test_a_pod_that_a_user_deleted_on_a_silent_node_is_not_called_evicted():
     inject(world := web_cluster(), KUBELET)
     delete(world)
@@ -271,6 +274,7 @@ def test_the_feed_has_the_deadline_of_a_workload_without_pods():
     assert (rows["late"]["warn_at"], rows["web"]["warn_at"]) == (deadline, None)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "line",
     [
@@ -287,6 +291,7 @@ def test_ordinary_work_raises_no_incident_and_computes_no_gaps(line):
             world.run(1)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("name", "expected"),
     [
@@ -358,6 +363,7 @@ def test_a_part_is_not_blamed_for_a_service_whose_workload_is_scaled_to_zero(fau
     assert of_service.summary == "Deployment web is scaled to 0 replicas."
 
 
+@pytest.mark.soak
 def test_a_daemon_set_with_a_pod_on_a_silent_node_is_not_called_all_ready():
     world = play(case_of("managed", "kill-kubelet", "deployments.apps", "scale-up", 70))
     [problem] = (each for each in failing(view_of(world)) if each.subject.endswith("/agent"))

@@ -22,6 +22,7 @@ from tests.support.web.dashboard.recorded_site import in_virtual_time
 pytestmark = pytest.mark.django_db
 
 
+@pytest.mark.soak
 def test_each_failure_names_what_was_desired_and_what_refused_it() -> None:
     found = {
         (each.source.name, call.cause, each.desired, *(field.name for field in each.found), each.state.value)
@@ -51,6 +52,7 @@ def test_a_lookup_counts_once_and_steady_load_by_its_rate() -> None:
     ]
 
 
+@pytest.mark.soak
 def test_a_repaired_call_has_no_reference() -> None:
     world = failing_clients()
     assert "typo" in {each.source.name for each in call_references(view_of(world))}

@@ -44,7 +44,7 @@ def test_the_generator_covers_every_kind():
     assert {mark["kind"] for mark in MISTAKES.values()} == TABLE.keys() - NEVER_BROKEN
 
 
-@pytest.mark.parametrize("mistake", sweep(MISTAKES, checked=FIRST_OF_EACH_KIND.values()))
+@pytest.mark.parametrize("mistake", sweep(MISTAKES, checked=list(FIRST_OF_EACH_KIND.values())[::2]))
 def test_a_mistake_breaks_its_kind_and_shows_both_ends(mistake):
     kind, wrong = mistake.split()
     broken = [each for each in references(application(mistake)) if each.state == State.BROKEN]
@@ -56,6 +56,7 @@ def test_a_mistake_breaks_its_kind_and_shows_both_ends(mistake):
             assert each.message != each.reason
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("name", "layout"), [*((each.slug, "managed") for each in gallery.all_starts()), in_soak("guestbook", "kubeadm")]
 )
@@ -76,6 +77,7 @@ def test_a_closed_port_is_broken_only_for_a_known_image(image, state, value):
     assert (reference.state, [field.value for field in reference.found]) == (state, [value, value])
 
 
+@pytest.mark.soak
 def test_values_are_those_of_printenv_and_cat():
     world = edited()
     found = values(view_of(world))
@@ -150,6 +152,7 @@ def test_random_pods_agree_with_the_scheduler_and_endpoint_slices(seed):
     }
 
 
+@pytest.mark.soak
 def test_results_are_cached_until_something_changes():
     world = application()
     first = references(world, *TABLE)

@@ -38,6 +38,7 @@ def weaknesses(objects, fault):
     return [each.weakness for each in avoidable(report_of(objects, fault))]
 
 
+@pytest.mark.soak
 def test_an_autoscaler_that_is_not_simulated_is_named():
     scaler = named("keda.sh/v1alpha1", "ScaledObject", "web", scaleTargetRef={"name": "web"}, minReplicaCount=2)
     assert weaknesses([*changed(server("web"), APP, SINGLE), scaler], "crash") == ["unknown-replicas"]
@@ -52,6 +53,7 @@ def test_the_services_of_single_members_get_no_users():
     assert weaknesses([*DESIGNS["quorum"], *members], "rollout") == []
 
 
+@pytest.mark.soak
 def test_a_controller_has_no_users_and_an_unknown_failover():
     objects = changed(server("sync"), "Service", {"spec.ports": [{"name": "metrics", "port": 8080}]})
     report = report_of([*objects, binding("edit")], "crash")
@@ -76,6 +78,7 @@ def test_a_host_path_behind_a_claim_leaves_the_data_behind():
     assert weaknesses([*changed(REDIS, APP, values), volume, claim], "drain") == ["host-path-data", "one-replica"]
 
 
+@pytest.mark.soak
 def test_independent_database_servers_are_not_replicas():
     assert weaknesses(REDIS, "crash") == ["no-replication"]
 

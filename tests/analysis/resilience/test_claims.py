@@ -45,6 +45,7 @@ def test_a_claim_beside_the_data_directory_gives_a_finding_or_an_assumption(imag
     assert ("assumes that Deployment db keeps its data in /data." in str(report.assumptions)) != is_known
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("mode", "container"), [("ReadWriteMany", GRACEFUL), in_soak("ReadWriteOnce", {})])
 def test_two_servers_on_one_directory_are_not_judged(mode, container):
     report = report_of(database(mode=mode, container=container), "rollout")
@@ -86,6 +87,7 @@ def test_a_lasting_failure_states_its_cause_and_does_not_blame_the_replicas():
         assert escape(finding.cause["de"]) in html(report)
 
 
+@pytest.mark.soak
 def test_a_rollout_that_a_quota_blocks_blames_neither_a_pod_nor_the_claim():
     secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "key"}, "stringData": {"key": "quota"}}
     report = report_of(

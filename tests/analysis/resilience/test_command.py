@@ -127,6 +127,7 @@ def shell(tmp_path):
     assert list(scratch.iterdir()) == []
 
 
+@pytest.mark.soak
 @pytest.mark.system
 def test_the_tutorial_prints_what_it_shows(shell):
     output = ""

@@ -29,6 +29,7 @@ def report_of(objects, faults, nodes=DEFAULT_NODES, **descriptions):
     return report
 
 
+@pytest.mark.soak
 def test_one_replica_of_an_unknown_image():
     report = report_of([workload("web", container={}), service("web")], "")
     found = {row.fault: row for row in report.rows}
@@ -57,6 +58,7 @@ def test_three_graceful_replicas_fail_only_until_a_dead_pod_is_noticed():
     assert len(node.targets) == 1
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("fault", "objects"),
     [
@@ -76,6 +78,7 @@ def test_a_sound_frontend_does_not_hide_the_outage_of_another_workload(fault, ob
     assert Objective(max_failed=0).missed(report) == [row]
 
 
+@pytest.mark.soak
 def test_a_race_between_a_pre_stop_hook_and_the_start_of_an_unknown_image_is_not_judged():
     lingering = workload("worker", container={"lifecycle": {"preStop": {"sleep": {"seconds": 20}}}})
     (row,) = report_of([lingering], "drain").rows
@@ -178,6 +181,7 @@ def test_a_spike_overloads_a_described_image_at_its_cpu_limit():
     assert report_of([limited, service("web")], "spike", web='cpu = "5ms"').rows[0].verdict == Verdict.FAILED
 
 
+@pytest.mark.soak
 def test_a_run_without_evidence_is_not_judged():
     baseline = deploy(manifests(WEB), Options())
     application = survey(baseline.checkpoint, baseline.workloads)
@@ -207,6 +211,7 @@ def test_a_second_run_and_a_replay_give_the_same_failures():
     assert sum(count.requests for count in counts if count.outcome != "success") == first.figures.failed > 0
 
 
+@pytest.mark.soak
 def test_the_crash_of_a_worker_counts_although_it_is_brief():
     (row,) = report_of([workload("worker", container={})], "crash").rows
     assert (row.verdict, row.figures.requests, row.figures.uncounted_s) == (Verdict.FAILED, 0, 2)
@@ -230,6 +235,7 @@ CLEARING = admission_policy(
 WITHOUT_ROOM = workload("web", container={"ports": [{"containerPort": 8080, "hostPort": 8080}]}, replicas=3)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "objects", [[WITHOUT_ROOM, service("web")], in_soak(WEB + CLEARING)], ids=["pending", "mutated"]
 )
@@ -238,6 +244,7 @@ def test_a_bad_release_that_never_runs_is_not_judged(objects):
     assert (row.verdict, row.reason) == (Verdict.NOT_JUDGED, "No Pod of the defective release started.")
 
 
+@pytest.mark.soak
 def test_a_short_outage_does_not_make_a_doubtful_run_meet_an_objective():
     baseline = deploy(manifests(WEB), Options())
     application = survey(baseline.checkpoint, baseline.workloads)

@@ -73,6 +73,7 @@ def test_two_members_lose_their_majority_and_their_requests():
     assert (row.figures.is_ongoing, row.figures.outage_share, measured.workloads[MEMBERS].outage_share) == (True, 1, 1)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("image", "replicas", "verdict"),
     [
@@ -90,6 +91,7 @@ def test_the_rollout_of_a_replicated_stateful_set(image, replicas, verdict):
     assert row.verdict == verdict
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("fault", "path", "lost"), [in_soak("rollout", "/data", (DB,)), ("crash", "/data", ()), ("crash", "/tmp", (DB,))]
 )
@@ -110,6 +112,7 @@ def test_each_workload_has_its_own_outage_and_a_request_fails_once():
     assert row.figures.failed == pytest.approx(50 * db.outage_s, rel=0.01)
 
 
+@pytest.mark.soak
 def test_a_simulated_caller_is_not_blamed_for_its_dependency():
     row, (measured,) = run(
         [*WEB, *RECREATED], "rollout", DB, images={"web": 'calls = [{url = "http://db/"}]', "db": ""}
@@ -135,6 +138,7 @@ def test_an_assumed_call_decides_only_the_loss_of_a_dependency(fault, verdict, f
     assert (row.verdict, row.figures.failed) == (verdict, pytest.approx(failed, rel=0.02))
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("others", "services"),
     [

@@ -53,7 +53,7 @@ WEAKENED = [
     ("quorum", STORE, {SPREADING: None}, "node", "no-spreading", SPREADING),
     ("quorum", BUDGET, {"spec.maxUnavailable": 2}, "drain", "loose-budget", "spec.maxUnavailable"),
 ]
-CHECKED = [case for case in WEAKENED if case[4] in ("no-pre-stop", "blocking-budget", "too-few-members")]
+CHECKED = [case for case in WEAKENED if case[4] == "too-few-members"]
 WITHOUT_PATCH = ("wrong-readiness-probe", "one-node", "one-zone", "dependent-liveness-probe", "too-few-members")
 
 
@@ -80,6 +80,7 @@ def test_a_missing_safeguard_gives_the_finding_for_its_field(case):
     assert finding.outcome.startswith("With " if has_patch else "No patch: ")
 
 
+@pytest.mark.soak
 def test_a_single_database_loses_its_data_and_does_not_hide_its_caller():
     objects = changed(DESIGNS["database"], STORE, EMPTY_DIR | {"spec.replicas": 1})
     report = report_of(changed(objects, APP, {"spec.replicas": 1}), "node", advice=True)
@@ -112,6 +113,7 @@ def test_a_claim_that_blocks_a_rollout_gets_the_recreate_strategy(is_lucky):
         assert finding.outcome.startswith("With the patch, it stops for")
 
 
+@pytest.mark.soak
 def test_a_bare_pod_is_a_finding_unless_it_is_idle():
     deployment, service = web()
     pod = named("v1", "Pod", "web", **deployment["spec"]["template"]["spec"])

@@ -43,6 +43,7 @@ def placement(runner):
     return Counter(node_of(pod) for pod in runner.all("pods", "default") if is_ready(pod))
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("container", "pod", "target", "assumptions"),
     [
@@ -91,6 +92,7 @@ def test_a_live_cluster_is_packed_and_then_schedules_normally():
         assert len(placement(runner)) == 2
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("available", "verdict"), [in_soak(0, "failed"), in_soak(1, "survived"), (2, "blocked")])
 def test_only_a_budget_protects_slow_replicas_from_an_upgrade(available, verdict):
     spec = {"minAvailable": available, "selector": {"matchLabels": {"app": "web"}}}

@@ -80,6 +80,7 @@ def test_a_disk_of_root_needs_a_group_and_no_rollback():
     assert "rollback" not in text
 
 
+@pytest.mark.soak
 def test_a_rollout_that_waits_for_its_disk_has_worked():
     world = cluster(claim("pages"), workload("web", MOUNT, CLAIMED), 60, workers=6)
     play(world, "set env deploy/web THEME=dark", 100)
@@ -88,6 +89,7 @@ def test_a_rollout_that_waits_for_its_disk_has_worked():
     assert "never worked" not in pane
 
 
+@pytest.mark.soak
 def test_a_job_with_a_server_needs_a_sidecar():
     containers = "[{name: dump, image: busybox, command: [sleep, '12']}, {name: cache, image: 'redis:7'}]"
     pod = f"spec: {{restartPolicy: OnFailure, containers: {containers}}}"

@@ -277,17 +277,7 @@ def line_of(step: str | Obj) -> str:
 
 @pytest.mark.parametrize(
     "name",
-    sweep(
-        CASES,
-        checked=[
-            "encoded twice",
-            "binding elsewhere",
-            "Secrets elsewhere",
-            "Secret elsewhere",
-            "claim elsewhere",
-            "URL as a host",
-        ],
-    ),
+    sweep(CASES, checked=["Secrets elsewhere", "URL as a host"]),
 )
 def test_the_commands_of_the_only_plausible_fix_end_the_mistake(name: str) -> None:
     case = CASES[name]

@@ -67,6 +67,7 @@ def test_each_missing_image_is_named():
     assert SIGNS["other-tag"] in text
 
 
+@pytest.mark.soak
 def test_the_incident_names_both_containers():
     incidents = why(with_failing_pods()).split("Incident: ")
     [text] = [each for each in incidents if each.startswith("Pod killed-script")]
@@ -90,6 +91,7 @@ def test_each_advice_names_its_container():
     assert 0 == advice.find("Container tag: ") < advice.find("Container script: "), advice
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "second",
     [container("second", NGINX), container("second", "httpd:2.4"), script("second", "sleep 9; httpd -f -p 80")],

@@ -12,6 +12,7 @@ from tests.support.traffic.clusters import view_of
 pytestmark = pytest.mark.django_db(transaction=True)
 
 
+@pytest.mark.soak
 def test_an_overloaded_api_server_names_its_busiest_client():
     world = flooded()
     text = why(world, "apiserver")
@@ -51,6 +52,7 @@ def test_a_pod_that_crashes_on_a_lookup_leads_to_the_flood():
     assert "CoreDNS needs memory for each query" in why(world, "service/kube-system/kube-dns")
 
 
+@pytest.mark.soak
 def test_the_cards_of_a_dns_flood_are_joined():
     world = with_web()
     run(world, f"{LIMIT}cpu=100m; sleep 20")

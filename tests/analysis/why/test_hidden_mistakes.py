@@ -107,6 +107,7 @@ def test_the_story_names_the_mistake(steps, right, wrong):
     assert wrong not in text
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("steps", "command", "times", "part"),
     [
@@ -134,6 +135,7 @@ def test_a_denied_user_gets_the_role_of_their_group():
     assert "may not list nodes at the cluster scope" in why(world)
 
 
+@pytest.mark.soak
 def test_an_incident_of_typed_calls_gets_a_fix():
     world = typed(play(cluster(), WEB, EXPOSE, 70, policy("Ingress")), "wget -T 3 web", 10)
     assert [each.title for each in result_in(world).fix.diff] == ["Delete NetworkPolicy default/deny"]
@@ -161,6 +163,7 @@ def test_the_summary_names_the_field():
     assert "containers[0].command" in story_of(view, incidents(view)[0]).summary
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("port", "pause", "origin"), [(80, 30, Origin.CHANGE), in_soak(81, 1, Origin.NEW)])
 def test_a_policy_that_drops_the_first_call_is_the_cause(port, pause, origin):
     world = play(cluster(), WEB, f"{EXPOSE} --target-port={port}", pause, policy("Ingress"), 70)
@@ -169,6 +172,7 @@ def test_a_policy_that_drops_the_first_call_is_the_cause(port, pause, origin):
     assert view.now - incident.since > 100
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("port", "origin"), [(80, Origin.CHANGE), in_soak(81, Origin.NEW)])
 def test_an_idle_service_has_worked_only_if_an_earlier_port_is_open(port, origin):
     patch = """patch svc web -p '{"spec":{"ports":[{"port":80,"targetPort":82}]}}'"""
@@ -198,6 +202,7 @@ LARGE = {"name": "web", "image": "nginx", "resources": {"requests": {"cpu": "90"
 LOGIN = {"secretRef": {"name": "login"}}
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("steps", "part"),
     [
@@ -219,6 +224,7 @@ def test_the_story_adds_what_the_status_omits(steps, part):
     assert part in text_in(play(cluster(), *steps, 100))
 
 
+@pytest.mark.soak
 def test_two_autoscalers_with_one_target_name_that_field():
     web = workload("Deployment", "web", resources={"requests": {"cpu": "100m"}})
     view = view_of(play(cluster(), web, "autoscale deploy web --max=3", "autoscale deploy web --max=3 --name=b", 160))

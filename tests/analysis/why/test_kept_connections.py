@@ -25,6 +25,7 @@ def test_grpc_waits_for_a_lost_node_until_tcp_gives_up(monkeypatch):
     assert sentence not in why(world, "service/default/api")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("client", "sentence"),
     [

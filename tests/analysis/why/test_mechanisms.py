@@ -98,6 +98,7 @@ def test_a_webhook_that_keeps_the_leaders_from_their_leases_is_explained(policy,
     assert causes(world) == [f"fault Node {node}"]
 
 
+@pytest.mark.soak
 def test_a_webhook_that_never_worked_is_the_cause_of_lost_leases():
     world, _ = with_webhook("Fail", "managed")
     world.run(100)
@@ -116,6 +117,7 @@ def test_a_paused_rollout_waits_and_is_no_incident():
     assert causes(world) == []
 
 
+@pytest.mark.soak
 def test_a_pause_does_not_hide_why_pods_fail():
     change(world := web_cluster(), "web", image="nginx:nope-x")
     world.run(20)

@@ -209,6 +209,7 @@ def proposed_corrections(view, cases):
     return {name for name in corrected if agreed_proposal(view, subjects[name])}
 
 
+@pytest.mark.soak
 def test_each_mistake_is_explained_with_its_field_and_advice():
     view = view_of(world_with(CASES))
     subjects = {name: named(f"{kind}/{name}/web") for name, (*_, kind, _) in CASES.items()}
@@ -288,6 +289,7 @@ NEAR_MISSES = {
 }
 
 
+@pytest.mark.soak
 def test_the_object_that_almost_fits_is_shown_with_what_decides():
     view, lacking = view_of(world_with(NEAR_MISSES)), {}
     for name, (*_, kind, parts) in NEAR_MISSES.items():
@@ -323,6 +325,7 @@ def test_a_stopped_scheduler_is_explained_without_repetition(capsys):
     assert (output.count("was killed"), output.count("restart it")) == (1, 1)
 
 
+@pytest.mark.soak
 def test_the_wording_of_rarer_mistakes():
     settings = {"pod": "volumes: [{name: v, configMap: {name: settings}}]", "objects": [SETTINGS]}
     elsewhere = "{required: {nodeSelectorTerms: [{matchExpressions: [{key: rack, operator: Exists}]}]}}"

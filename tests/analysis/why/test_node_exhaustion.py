@@ -25,6 +25,7 @@ def test_both_shortages_of_addresses_say_what_ends_them():
     assert "range becomes free when you remove a node" in text
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("starvation", "growth", "subject", "text"),
     [

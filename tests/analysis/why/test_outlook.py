@@ -22,6 +22,7 @@ def line(world: World) -> str:
     return " ".join(fields[name] for name in ("headline", "detail", "next") if name in fields)
 
 
+@pytest.mark.soak
 def test_each_timer_of_a_node_failure_fires_when_the_line_says():
     world = web_cluster()
     assert get(world).json() == {}
@@ -45,6 +46,7 @@ def test_each_timer_of_a_node_failure_fires_when_the_line_says():
     assert "skip_to" not in past
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("faults", "expected"),
     [
@@ -77,6 +79,7 @@ def test_the_line_names_the_most_urgent_fault(faults, expected):
     assert expected in line(world)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("container", "cause"),
     [
@@ -146,6 +149,7 @@ def test_an_exercise_that_hides_a_component_gets_no_line():
     assert outlook_fields(replace(moment_of(world), hidden={"scheduler": ""})) == {}
 
 
+@pytest.mark.soak
 def test_a_resync_does_not_restart_the_grace_period_of_a_node():
     world = web_cluster()
     world.run((-world.now - 25) % RELIST_EVERY)

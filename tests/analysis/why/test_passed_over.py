@@ -359,6 +359,7 @@ def test_a_refused_login_names_the_near_account(name: str) -> None:
         assert run(world, f"{restart}sleep 50; {VISIT}").status == 0
 
 
+@pytest.mark.soak
 def test_a_password_that_changed_after_the_initialization_is_ignored() -> None:
     volume, mount = {"name": "data", "hostPath": {"path": "/data"}}, {"name": "data", "mountPath": "/var/lib/mysql"}
     world, address = (
@@ -498,7 +499,7 @@ PODS = {
 }
 
 
-@pytest.mark.parametrize("name", PODS)
+@pytest.mark.parametrize("name", sweep(PODS, checked=list(PODS)[::3]))
 def test_a_failing_pod_names_what_was_passed_over(name: str) -> None:
     lines, expected, has_correction = PODS[name]
     world = staged(cluster(), *lines, seconds=20)
@@ -522,6 +523,7 @@ def test_a_view_of_the_past_knows_whether_the_image_has_a_shell(name: str) -> No
     assert_says(chain.clauses, expected, has_correction)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("kind", ["readinessProbe", "livenessProbe"])
 @pytest.mark.parametrize("owner", ["app", "agent"])
 def test_a_probe_of_a_host_port_fails_only_in_the_simulator(kind: str, owner: str) -> None:

@@ -12,6 +12,7 @@ from core.analysis.why.corrections.nginx_files import corrected
 from core.lib.kube.objects import Obj
 from tests.support.analysis.incidents.corrections import agreed_proposal, apply, started
 from tests.support.analysis.incidents.manifests import claim, manifest, service, workload
+from tests.support.soak import sweep
 from tests.support.traffic.clusters import view_of
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -229,7 +230,7 @@ def unexplained(view, cases, subjects) -> dict[str, str]:
     return {name: text for name, text in texts.items() if cases[name][0] not in text}
 
 
-@pytest.mark.parametrize("group", CORRECTED)
+@pytest.mark.parametrize("group", sweep(CORRECTED, checked=["servers"]))
 def test_the_named_edit_ends_the_mistake(group):
     world, subjects = started(cases := CORRECTED[group])
     world.run(70)

@@ -258,6 +258,7 @@ def test_a_service_that_selects_too_much_names_the_pod():
     assert "narrow the selector or" in text
 
 
+@pytest.mark.soak
 def test_an_ingress_without_a_controller_or_a_class():
     world, address = cluster(WEB, ingress("/=web:80"), CLIENT, "sleep 60", without=["ingress"]), "ingress/x"
     assert "has no ingress controller" in why(world, address)
@@ -342,6 +343,7 @@ def test_a_server_on_loopback_is_blamed_instead_of_its_service():
     assert "targetPort in Service" not in text
 
 
+@pytest.mark.soak
 def test_a_pod_that_names_no_account_is_the_object_to_correct():
     binding = (
         "k create sa reader; k create clusterrolebinding reader --clusterrole view --serviceaccount default:reader"

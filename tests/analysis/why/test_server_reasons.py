@@ -62,6 +62,7 @@ def explained(world, address="pod/default/web"):
     return explain(view_of(world), address)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("kind", ["readinessProbe", "livenessProbe"])
 def test_a_probe_of_a_missing_page_blames_its_writer(kind):
     text = text_of(explained(started(shared(READ_ONLY_WRITER, **{kind: probe("/")}), 90)))
@@ -72,6 +73,7 @@ def test_a_probe_of_a_missing_page_blames_its_writer(kind):
     assert "httpGet.path" not in text
 
 
+@pytest.mark.soak
 def test_a_wrong_path_and_a_missing_page_get_one_fix():
     probes = {"readinessProbe": probe("/healthz"), "livenessProbe": probe("/healthz")}
     world = started([*deployed(shared(READ_ONLY_WRITER, **probes))], 120)
@@ -105,6 +107,7 @@ def test_a_probe_that_a_directive_rejects_keeps_its_path():
     assert WRONG_PATH not in text
 
 
+@pytest.mark.soak
 def test_a_volume_is_mounted_in_the_template():
     world = started([*deployed(pages({"a.html": ""}))])
     typed_failure(world, f"{CURL} web/a.html")
@@ -126,6 +129,7 @@ def test_a_probe_that_reaches_another_container_names_its_port():
     assert not corrections_of(chain)
 
 
+@pytest.mark.soak
 def test_a_killed_server_still_shows_its_unread_configuration():
     objects = pages({"site": "server { location /health { return 200; } }"}, mount("/etc/nginx/sites-enabled"))
     objects[-1]["spec"]["containers"][0]["livenessProbe"] = probe("/health") | {"failureThreshold": 1}
@@ -136,6 +140,7 @@ def test_a_killed_server_still_shows_its_unread_configuration():
     assert WRONG_PATH not in text
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("path", "is_read"), [("sites/a.conf", True), ("conf.d/old/a.conf", False), ("templates/a.template", False)]
 )
@@ -158,6 +163,7 @@ def test_a_notice_and_a_killed_server_agree_on_what_nginx_reads(path, is_read):
     assert (False in unread) == bool(notices_of(view_of(world))) == (not is_read)
 
 
+@pytest.mark.soak
 def test_an_init_container_that_waits_gets_the_reason():
     waiting = script("wait", "until wget -qO- web/health; do sleep 2; done")
     world = started(
@@ -176,6 +182,7 @@ def test_a_probe_follows_the_servers_own_call():
     assert "Use db instead" in text
 
 
+@pytest.mark.soak
 def test_a_foreign_cluster_ip_is_replaced_by_the_services_name():
     world = started([*deployed(wordpress("10.64.7.211"))], 60)
     text = text_of(typed_failure(world, f"{CURL} web"))
@@ -186,6 +193,7 @@ def test_a_foreign_cluster_ip_is_replaced_by_the_services_name():
     assert '{"value":"db","name":"WORDPRESS_DB_HOST"}' in found.fix.commands[0]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("objects", "expected"),
     [
@@ -263,6 +271,7 @@ def proxy_to(port):
     return [*app(container("api", NGINX), name="api"), *deployed(proxy)]
 
 
+@pytest.mark.soak
 def test_an_address_in_a_file_leads_to_its_config_map():
     chain = typed_failure(started(proxy_to(8080), 30), f"{CURL} web")
     assert "in ConfigMap web" in next(each.text for each in chain.clauses if "comes from line 4" in each.text)
@@ -277,6 +286,7 @@ def test_a_proxy_that_passes_a_wrong_path_on_is_not_blamed():
     assert chain.advice == "Request a path that the server has, or provide that page."
 
 
+@pytest.mark.soak
 def test_a_policy_for_the_open_port_is_not_blamed_for_a_wrong_target_port():
     spec = {"podSelector": {"matchLabels": {"app": "api"}}, "ingress": [{"ports": [{"port": 80}]}]}
     policy = manifest("NetworkPolicy", "api", "networking.k8s.io/v1", spec=spec)

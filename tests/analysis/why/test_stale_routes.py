@@ -72,6 +72,7 @@ def test_counted_requests_to_a_deleted_pod_lead_to_the_stopped_part(target):
     assert text.endswith("→ This does not resolve on its own: restart it.")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("target", STALE)
 def test_the_demo_explains_failed_requests_from_the_start(target):
     world = World("demo", profile="classroom")
@@ -164,6 +165,7 @@ def test_a_service_without_traffic_names_its_stale_endpoint():
     )
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("address", [WEB, "object/deployments.apps/default/web"])
 def test_a_service_and_its_workload_name_a_stale_rule(address):
     world = running_cluster("managed")

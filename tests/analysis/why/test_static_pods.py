@@ -29,6 +29,7 @@ def broken(command: str = "", *faults: str) -> World:
     return world
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("command", "faults", "address", "expected"),
     [
@@ -77,6 +78,7 @@ def test_the_past_has_no_containers_to_look_at() -> None:
     assert f"The static Pod {POD} on {NODE} is not serving" in asked(moment, "scheduler/")[0]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("faults", "recovers"),
     [

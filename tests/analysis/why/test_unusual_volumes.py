@@ -45,6 +45,7 @@ CORRECTED = {
 }
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("objects", "path"), CORRECTED.values(), ids=CORRECTED)
 def test_the_correction_makes_the_request_succeed(objects, path):
     world = started(objects)

@@ -20,7 +20,7 @@ from tests.support.analysis.why.asked import told
 from tests.support.builders import make_pod, make_service
 from tests.support.kubernetes.controllers.workloads.autoscalers import MODEST, make_deployment, make_hpa
 from tests.support.simulator.engine.random_faults import break_something
-from tests.support.soak import cases
+from tests.support.soak import cases, sweep
 from tests.support.volumes import make_claim, make_class
 from tests.support.web.dashboard.demo import moment_of, working_world
 from tests.support.world import World
@@ -284,7 +284,7 @@ CASES = {
 }
 
 
-@pytest.mark.parametrize("case", CASES.values(), ids=CASES)
+@pytest.mark.parametrize("case", sweep(CASES.values(), checked=list(CASES.values())[::3]), ids=CASES)
 def test_what_is_broken_says_why_until_it_is_healed(case: Case) -> None:
     world = World(workers=1)
     world.run(10)
@@ -321,6 +321,7 @@ def broken(world: World) -> None:
 LINK = re.compile(r'class="proof" href="([^"]*)"')
 
 
+@pytest.mark.soak
 def test_every_link_of_a_broken_cluster_opens_a_panel(client: Client, wall_clock) -> None:
     """Of each thing's panel, and from there on: no proof is missing."""
     world = working_world("lab")
@@ -341,6 +342,7 @@ def test_every_link_of_a_broken_cluster_opens_a_panel(client: Client, wall_clock
         links |= {html.unescape(found).partition("#")[2] for found in LINK.findall(page)}
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("seed", cases(1, 20))
 def test_whatever_breaks_can_be_asked_about(seed: int) -> None:
     draw, world = random.Random(seed), working_world(members=3, workers=3)

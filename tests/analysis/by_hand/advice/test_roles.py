@@ -34,6 +34,7 @@ def objects_of(world):
     return [clone(obj) for resource in RESOURCES for obj in world.all(resource)]
 
 
+@pytest.mark.soak
 def test_advice_repeats_and_changes_neither_the_cluster_nor_its_future():
     world = world_with_work()
     before, stored = objects_of(world), checkpoint.take(world.cluster, now=world.now)
@@ -67,6 +68,7 @@ def test_an_outage_is_the_only_advice(faults, cause):
         assert advice.note.endswith("so Kubernetes could change nothing now, and neither can you.")
 
 
+@pytest.mark.soak
 def test_no_node_looks_dead_just_after_a_long_outage():
     world = web_world("kill controller-manager", "kill apiserver")
     world.run(120)

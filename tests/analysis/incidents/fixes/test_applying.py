@@ -31,6 +31,7 @@ def fix_in(world: World) -> Fix:
     return result.fix
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "steps",
     [

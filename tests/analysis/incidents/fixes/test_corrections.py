@@ -10,6 +10,7 @@ from core.analysis.incidents.explanations import explain
 from core.lib.kube.objects import Obj
 from tests.support.analysis.incidents.corrections import agreed_proposal, apply, started, summary
 from tests.support.analysis.incidents.manifests import claim, client, manifest, service, workload
+from tests.support.soak import sweep
 from tests.support.traffic.clusters import view_of
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -324,7 +325,7 @@ GROUPS = {
 }
 
 
-@pytest.mark.parametrize("group", GROUPS)
+@pytest.mark.parametrize("group", sweep(GROUPS, checked=["volumes", "services", "permissions"]))
 def test_the_only_plausible_edits_end_each_mistake(group: str) -> None:
     cases = GROUPS[group]
     world, subjects = started(cases)

@@ -8,6 +8,7 @@ from core.lib.kube.objects import Key, Obj
 from core.terminal.kubectl.manifest.resources import row_of
 from tests.support.analysis.incidents.corrections import agreed_proposal, summary
 from tests.support.analysis.incidents.manifests import claim, client, create, manifest, policy, service, workload
+from tests.support.soak import sweep
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
 
@@ -208,7 +209,7 @@ GROUPS = {
 
 
 @pytest.mark.django_db(transaction=True)
-@pytest.mark.parametrize("group", GROUPS)
+@pytest.mark.parametrize("group", sweep(GROUPS, checked=["names", "volumes", "classes"]))
 def test_only_the_one_plausible_edit_is_proposed(group: str) -> None:
     world, cases, subjects = World(members=1), GROUPS[group], {}
     for namespace, (_, *objects) in cases.items():

@@ -42,6 +42,7 @@ def test_a_working_application_offers_no_fix():
     assert find_fix_for_inline(view, WEB)[:2] == (None, "There is nothing to fix here.")
 
 
+@pytest.mark.soak
 def test_a_progressing_pod_gets_the_fix_of_its_workload():
     world = play(cluster(), workload("Deployment", "web", readinessProbe={"httpGet": {"port": 81}}), 20)
     (pod,) = view_of(world).objects.all("pods", "default")
@@ -59,6 +60,7 @@ def test_a_slow_start_needs_no_fix(monkeypatch):
     assert result.reason.endswith("without any change.")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("address", [CLAIM, "volume/disk"])
 def test_a_notice_is_fixed_if_it_is_gone(address):
     fix = result_for(play(cluster(), VOLUME, claim(None), 20), address).fix
@@ -66,6 +68,7 @@ def test_a_notice_is_fixed_if_it_is_gone(address):
     assert "the notice was gone" in fix.result
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("container", "reason"),
     [

@@ -79,6 +79,7 @@ def test_a_copy_that_is_not_comparable_gives_no_advice(monkeypatch, fields):
     assert offered(monkeypatch, [run("crash"), run("drain")], replace(BASELINE, **fields)) == []
 
 
+@pytest.mark.soak
 @pytest.mark.django_db(transaction=True)
 def test_a_live_cluster_with_a_blocked_drain_gets_a_command_that_loosens_its_budget():
     options = Options(faults=("drain",))

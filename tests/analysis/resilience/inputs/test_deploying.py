@@ -55,6 +55,7 @@ def test_what_the_input_lacks_is_assumed_at_its_line():
         assert lines_with(baseline.assumptions, words) == [16 if pod else 15], words
 
 
+@pytest.mark.soak
 def test_every_claim_is_bound():
     claims = {
         "fast": {"storageClassName": "fast"},
@@ -121,6 +122,7 @@ def test_the_output_of_kubectl_get_gives_the_same_application():
     assert len(Runner.restore(second.checkpoint).all("pods")) == 1
 
 
+@pytest.mark.soak
 def test_the_cluster_is_large_enough():
     term = "{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: web}}}"
     apart = f"affinity: {{podAntiAffinity: {{requiredDuringSchedulingIgnoredDuringExecution: [{term}]}}}}"
@@ -140,6 +142,7 @@ def test_an_autoscaler_adds_no_replicas_for_invented_usage():
     assert len(runner.all("pods")) == 1
 
 
+@pytest.mark.soak
 def test_users_go_to_the_services_that_no_server_calls():
     files = {
         "web.yaml": web("readinessProbe: {httpGet: {path: /shop, port: 80}}"),

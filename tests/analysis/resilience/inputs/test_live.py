@@ -42,6 +42,7 @@ def test_a_paused_cluster_recovers_from_its_faults_only_in_the_copy():
     assert faults_in(runner.cluster, runner.clock.now) == before
 
 
+@pytest.mark.soak
 def test_the_control_plane_of_kubeadm_is_not_part_of_the_application():
     runner = running(web(), layout="kubeadm", members=1, workers=2)
     runner.act("kill", "apiserver")
@@ -50,6 +51,7 @@ def test_the_control_plane_of_kubeadm_is_not_part_of_the_application():
     assert (baseline.workloads, baseline.services, baseline.nodes) == (("Deployment/default/web",), ("default/web",), 2)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("shape", [{}, {"layout": "kubeadm", "members": 3}], ids=["managed", "kubeadm"])
 def test_the_copy_hands_the_roles_back_and_enables_the_controllers(shape):
     runner = running(workers=2, **shape)
@@ -69,6 +71,7 @@ def test_the_copy_hands_the_roles_back_and_enables_the_controllers(shape):
     assert faults_in(runner.cluster, runner.clock.now) == before
 
 
+@pytest.mark.soak
 def test_a_change_is_rolled_out():
     spec = {"replicas": 2, "template": {"spec": {"containers": [{"name": "main", "image": "acme/web:2"}]}}}
     change = {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"}, "spec": spec}
@@ -77,6 +80,7 @@ def test_a_change_is_rolled_out():
     assert [pod["spec"]["containers"][0]["image"] for pod in pods] == ["acme/web:2"] * 2
 
 
+@pytest.mark.soak
 def test_what_a_live_cluster_lacks_is_not_assumed():
     baseline = from_checkpoint(running(web("envFrom: [{secretRef: {name: db}}]")).state(), Options())
     assert "db" in " ".join(baseline.start_incident.explanation)

@@ -41,6 +41,7 @@ ERRORS = {
 }
 
 
+@pytest.mark.soak
 def test_each_gap_gets_an_assumption_in_its_file():
     files = {f"{name}.yaml": web(name=name, **fields) for name, fields in GAPS.items()}
     baseline = deployed(files)
@@ -79,6 +80,7 @@ def test_an_incident_hides_a_secret_that_the_container_prints(value):
     assert "echo error" not in str(baseline.start_incident)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("case", "line", "change"),
     [

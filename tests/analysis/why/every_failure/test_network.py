@@ -689,6 +689,7 @@ def test_an_ended_fault_is_still_named():
     assert "has ended since" in explanation(world)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("injected", "is_named"),
     [
@@ -712,6 +713,7 @@ def test_a_denial_that_a_binding_has_ended_is_still_named():
     assert CHANGED in explanation(world)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "success",
     [
@@ -839,6 +841,7 @@ def test_a_failed_command_replaces_the_call_of_an_earlier_pod_with_its_name():
     assert "sh -c 'wget web'" in text
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("image", ["busybox", "curlimages/curl"])
 def test_a_shell_that_the_user_leaves_is_no_failure(image):
     world = cluster()
@@ -872,6 +875,7 @@ def test_a_program_that_keeps_calling_a_wrong_address_is_a_problem(host, expecte
     assert expected in why(world, "pod/app")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "command", ["ping -c1 -W1 web", "echo a | nc -u -w1 10.64.7.211 8125", "nc -z localhost 9000", "wget 192.0.2.55"]
 )

@@ -22,6 +22,7 @@ from tests.support.analysis.why.lookups import (
 )
 from tests.support.analysis.why.notices import noticed
 from tests.support.analysis.why.quotations import is_quoted
+from tests.support.soak import sweep
 from tests.support.traffic.clusters import view_of
 
 pytestmark = pytest.mark.django_db
@@ -150,7 +151,7 @@ QUIET = {
 }
 
 
-@pytest.mark.parametrize("name", NOTICES)
+@pytest.mark.parametrize("name", sweep(NOTICES, checked=list(NOTICES)[::3]))
 def test_a_notice_names_what_has_no_effect(name: str) -> None:
     lines, expected, has_correction = NOTICES[name]
     view = view_of(world := staged(cluster(), *lines, seconds=3))

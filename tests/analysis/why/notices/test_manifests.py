@@ -17,6 +17,7 @@ FOLDERS = "docs/examples", "docs/examples/web", "core/web/dashboard/gallery/star
 MANIFESTS = [path for folder in FOLDERS for path in sorted(Path(settings.BASE_DIR, folder).glob("*.yaml"))]
 
 
+@pytest.mark.soak
 def test_no_application_raises_a_notice() -> None:
     applied = 0
     for number, path in enumerate(MANIFESTS):

@@ -96,6 +96,7 @@ WAITING = {
 }
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("volume", "spec", "expected"), WAITING.values(), ids=WAITING)
 def test_each_field_that_excludes_the_volume_is_named(volume: Obj, spec: Obj, expected: str) -> None:
     world = world_with(volume, make_claim(**spec))
