@@ -35,6 +35,7 @@ def test_no_outlet_shows_a_value(seed, outlet, redis):
     assert any(leaks(text, [CARRIER]) for _, text in pages), "the outlet shows nothing"
 
 
+@pytest.mark.soak
 def test_a_linked_cluster_works_as_its_original():
     planting = Planting(20)
     world_after([*application(planting.values), *(Command(probe) for probe in PROBES)])
@@ -47,6 +48,7 @@ def test_a_linked_cluster_works_as_its_original():
     assert {probe: output for probe, output in outputs.items() if PROBES[probe] not in output} == {}
 
 
+@pytest.mark.soak
 def test_a_saved_demo_works_as_its_original(tmp_path):
     planting = Planting(21)
     response = save(Client(), world_after([*application(planting.values), *(Command(probe) for probe in PROBES)]))

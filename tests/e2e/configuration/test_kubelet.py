@@ -110,6 +110,7 @@ def test_a_pod_waits_for_the_file_in_resolv_conf_and_gets_its_search_domains(wor
     assert " cluster.local corp.example\n" in on_workstation(world, "kubectl exec web -- cat /etc/resolv.conf").output
 
 
+@pytest.mark.soak
 def test_a_stub_resolver_on_the_node_makes_coredns_loop_until_resolv_conf_is_set(db):
     world = World(layout="kubeadm", members=1, workers=1)
 

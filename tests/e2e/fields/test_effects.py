@@ -8,6 +8,7 @@ import pytest
 from core.lib.kube.errors import Forbidden, Invalid
 from tests.support.fields.steps import observe
 from tests.support.fields.table import CASES, choices_in, object_of, variant
+from tests.support.soak import sweep
 from tests.support.world import World
 
 pytestmark = pytest.mark.django_db
@@ -18,7 +19,7 @@ def mismatches(case, output):
     return [pattern for pattern in patterns if not re.search(pattern, output)]
 
 
-@pytest.mark.parametrize("case", CASES.values(), ids=CASES)
+@pytest.mark.parametrize("case", sweep(CASES.values(), checked=list(CASES.values())[::4]), ids=CASES)
 def test_each_tagged_field_changes_the_output(case):
     worlds = (World(f"cluster-{index}", members=1, workers=2) for index in count())
     obj = object_of(case)

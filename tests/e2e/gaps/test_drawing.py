@@ -12,6 +12,7 @@ pytestmark = [pytest.mark.system, pytest.mark.django_db]
 REGIONS = {"controller-manager": "workloads", "scheduler": "control-plane", "kubelet": "nodes", "kube-proxy": "nodes"}
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("layout", ["managed", in_soak("kubeadm")])
 @pytest.mark.parametrize("seed", cases(1, 40))
 def test_each_gap_is_drawn_at_its_component(seed, layout):

@@ -20,7 +20,7 @@ from tests.support.world import World
 pytestmark = pytest.mark.django_db
 
 CASES = {str(case): case for seed in range(40) for case in drawn_cases(seed)}
-CHECKED = [str(case) for case in drawn_cases(0)]  # each outage once in each layout
+CHECKED = [str(case) for case in drawn_cases(0)][::3]  # a third of the outages
 LOOPS = {"binding": "scheduler", "start": "kubelet", "stop": "kubelet", "endpoints": "endpoint-slice"}
 ROUTING = ("endpoints", "rules")
 PROMISES = {

@@ -20,11 +20,12 @@ def play(seed):
 
 
 # A worker is fenced in a control loop (15) and a shell (404).
-@pytest.mark.parametrize("seed", sweep([3, 7, 14, 15, 404], checked=[15, 404]))
+@pytest.mark.parametrize("seed", sweep([3, 7, 14, 15, 404], checked=[404]))
 def test_a_history_passes(seed):
     assert play(seed)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("seed", cases(1, 200))
 def test_a_history_with_a_node_pool_passes(seed):
     with history_of(seed, shapes=POOL_SHAPES) as history:
@@ -44,6 +45,7 @@ def test_a_seed_repeats_its_history():
     assert play(0) == play(0)
 
 
+@pytest.mark.soak
 def test_a_cluster_converges_after_every_operation():
     with history_of(0) as history:
         for operation in WEIGHTS:

@@ -83,6 +83,7 @@ def live(world: World, resource: str, *objects: Obj, seconds: float = 1.0) -> No
         raise Failed(errors[0])
 
 
+@pytest.mark.soak
 def test_pods_of_strange_numbers_live_and_die(world: World) -> None:
     names = [f"a{number}" for number in range(len(PODS))]
     with listening() as errors:

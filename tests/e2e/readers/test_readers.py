@@ -10,7 +10,6 @@ from core.simulator.engine.creation import clusters
 from core.web.dashboard.inspect.registry import PANELS
 from tests.support.readers.readers import CLUSTER_ROUTES, Readers
 from tests.support.readers.states import STATES
-from tests.support.soak import in_soak, sweep
 from tests.support.world import START
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -23,7 +22,6 @@ SAMPLE = (
     "history-0",
     "challenge",
 )
-CHECKED = "file-6d0b96d3-why-three-run"
 NEED_OTHER_EXERCISES = {"lab-commands", "lab-picture", "showing", "game-day-runs", "game-day-report"}
 READ_A_STORED_RUN = {"report-file", "report-replay", "team-commands"}  # and nothing of the cluster
 
@@ -42,7 +40,8 @@ def read(name):
     return readers.succeeded
 
 
-@pytest.mark.parametrize("name", [in_soak("sample"), *sweep(STATES, [CHECKED])])
+@pytest.mark.soak
+@pytest.mark.parametrize("name", ["sample", *STATES])
 def test_every_reader_works(name, wall_clock, settings):
     settings.HELM = "/nonexistent/helm"  # two tasks require it, but no reader runs it
     wall_clock.time = START

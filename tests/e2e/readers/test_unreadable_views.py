@@ -59,6 +59,7 @@ def page(world, path):
     return response
 
 
+@pytest.mark.soak
 def test_the_feed_marks_a_pod_live_and_in_the_past(plant, caplog):
     world = cluster()
     plant(held_by)
@@ -112,6 +113,7 @@ def test_every_view_works_without_a_helper_that_all_of_them_call(plant, caplog):
     assert len(errors(caplog)) == 1
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("helper", [controller_of, is_deleting, node_of, workload_of], ids=lambda each: each.__name__)
 def test_no_view_fails_with_a_basic_helper(plant, helper):
     world = cluster()
@@ -123,6 +125,7 @@ def test_no_view_fails_with_a_basic_helper(plant, helper):
     assert "typo" in output.getvalue()
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("helper", [controller_of, is_deleting, node_of], ids=lambda each: each.__name__)
 def test_a_replay_and_an_open_node_work_beside_an_unreadable_pod(plant, helper):
     world = cluster()
@@ -237,6 +240,7 @@ def test_a_reader_of_two_objects_marks_the_one_whose_field_it_was_reading(lenien
     assert [obj["kind"] for obj in met.values()] == [kind]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("helper", [summary, pod_rows], ids=lambda each: each.__name__)
 def test_a_recording_names_an_unreadable_pod_and_explains_the_others(plant, helper):
     world = cluster()

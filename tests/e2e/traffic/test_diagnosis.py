@@ -37,6 +37,7 @@ def test_why_names_this_cause_and_none_of_the_others(failure) -> None:
     assert [cause for cause in CAUSES.values() if cause in text] == [CAUSES[failure]], text
 
 
+@pytest.mark.soak
 def test_an_optional_call_that_fails_is_not_blamed_for_other_failures() -> None:
     scale(world := shop(), "redis", 0)
     world.run(15)
@@ -55,6 +56,7 @@ def test_a_restart_is_traced_to_the_load_that_failed_the_probe() -> None:
     assert "[fails] The Pod was overloaded" in text.partition("its liveness probe failed (GET /healthz")[2]
 
 
+@pytest.mark.soak
 def test_the_answer_ends_with_the_cure_and_stays_in_the_past() -> None:
     failures.throttling(world := shop())
     time, answer = world.now, asked(view_of(world), STOREFRONT)
@@ -75,6 +77,7 @@ def test_the_past_leaves_out_requests_that_came_later() -> None:
     assert not replace(view, now=entry.end - 1, traffic=lambda _: [entry]).recent_traffic.edges
 
 
+@pytest.mark.soak
 def test_the_parts_of_a_request_add_up_also_after_an_import() -> None:
     view = view_of(exported(shop(), 0))
     whole, *parts = waterfall(view, example_links(view, "default/orders")[0].subject.removeprefix("waterfall/")).rows[

@@ -12,6 +12,7 @@ from tests.support.web.dashboard.recorded_site import IDLE_FEED, recorded_site, 
 pytestmark = [pytest.mark.django_db, pytest.mark.system]
 
 
+@pytest.mark.soak
 def test_the_keyboard_leads_from_a_blocked_edge_to_its_policy() -> None:
     policy = "inspect/object/networkpolicies.networking.k8s.io/default/deny-all"
     responses = responses_of(blocked_database(), "", "application.json?level=traffic", policy)

@@ -6,15 +6,7 @@ from tests.support.compare.faults.outcomes import FAULTS, apply, outcome_of
 from tests.support.compare.faults.simulated import SimulatedControlPlane
 from tests.support.soak import sweep
 
-CHECKED = (
-    "lost-leader",
-    "lost-quorum",
-    "no-space",
-    "frozen-api-server",
-    "serving-certificate",
-    "webhook-fail",
-    "restore",
-)
+CHECKED = ("lost-quorum", "no-space", "restore")
 
 
 @pytest.mark.django_db
