@@ -47,6 +47,7 @@ ALL = [
 ]  # fmt: skip
 
 
+@pytest.mark.soak
 def test_a_programme_breaks_and_heals_by_itself_round_by_round(world):
     start(world, LESSON)
     world.run(200)
@@ -81,6 +82,7 @@ def test_there_is_one_at_a_time(world):
         start(world, LESSON)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("slug", [slug for slug in SHIPPED if slug != "blind-drill"])
 def test_what_ships_breaks_something_and_ends_with_all_running(world, slug):
     start(world, text_of(slug))

@@ -30,6 +30,7 @@ def test_requests_succeed_in_the_first_half_minute() -> None:
     assert len({pod["spec"]["nodeName"] for pod in world.all("pods", "clients")}) == 2
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("node", ["worker-1", "worker-2", "worker-3"])
 def test_requests_fail_until_the_endpoints_of_a_dead_node_are_removed(node: str) -> None:
     world = demo()

@@ -60,6 +60,7 @@ def done(world, planned):
     return report_of(impact_of(world.cluster, fault.seq, world.now))
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "planned", sweep(FAULTS, checked=FAULTS[:1]), ids=lambda planned: f"{planned.verb} {planned.target}"
 )

@@ -99,6 +99,7 @@ def test_a_token_that_is_not_an_instructors_is_replaced_in_the_file_of_a_student
     assert token().startswith(INSTRUCTOR_PREFIX)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "text",
     ["", "{", "[]", "a: b", "clusters: 1", "clusters: [1]\nusers: {}", "users: [{user: {token: [x]}}]", "\x00", None],

@@ -46,6 +46,7 @@ def nothing_kept(monkeypatch):
     tasks.drivers.clear()
 
 
+@pytest.mark.soak
 def test_what_was_dropped_is_collected_once_it_was_said():
     memory.give_back()  # whatever an earlier test has dropped
     gc.disable()  # the collector would look when it likes
@@ -60,6 +61,7 @@ def test_what_was_dropped_is_collected_once_it_was_said():
     assert gone() is None
 
 
+@pytest.mark.soak
 def test_who_drove_a_cluster_with_nodes_is_let_go_of_without_being_stopped():
     world = World(workers=1)
     world.run(5)

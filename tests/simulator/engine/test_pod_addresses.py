@@ -53,6 +53,7 @@ def test_nodes_pods_and_rules_use_the_range(layout: str, workers: int) -> None:
     assert "! -s 10.8.0.0/28" in run(world, "ssh worker-1 sudo iptables-save")
 
 
+@pytest.mark.soak
 def test_kubeadm_keeps_the_range_and_reports_an_edit_as_without_effect() -> None:
     world, manifest = with_web(1, "kubeadm"), "/etc/kubernetes/manifests/kube-controller-manager.yaml"
     assert "10.244" not in run(world, "kubectl get cm,pods -n kube-system -o yaml")
@@ -70,6 +71,7 @@ def test_kubeadm_keeps_the_range_and_reports_an_edit_as_without_effect() -> None
     assert "--cluster-cidr" in run(world, logs)
 
 
+@pytest.mark.soak
 def test_a_pod_waits_until_an_address_is_free() -> None:
     world = with_web(1)
     run(world, "kubectl scale deploy web --replicas=5; sleep 90")
@@ -87,6 +89,7 @@ def test_a_pod_waits_until_an_address_is_free() -> None:
     assert "5 of the 5 IP addresses" in str(unready.why(past, subject_at(past, f"pod/default/{name}")))
 
 
+@pytest.mark.soak
 def test_a_node_waits_until_a_range_is_free() -> None:
     world = with_web(2)
     inject(world, "add node/worker-3")
@@ -104,6 +107,7 @@ def test_policy_analysis_knows_the_range() -> None:
     assert [str(each) for each in address_ranges([], "10.8.0.0/28") if each.is_for_pods] == ["10.8.0.0-10.8.0.15"]
 
 
+@pytest.mark.soak
 def test_a_waiting_pod_is_explained_by_the_new_node_without_a_range() -> None:
     world = World(members=1, workers=2, options=replace(TWO_RANGES_OF_FIVE, autoscale=(2, 3)))
     run(

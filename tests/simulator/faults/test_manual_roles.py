@@ -27,8 +27,9 @@ LOOPS = {role.value for role in ManualRole}
 ELECTED = ("scheduler", "controller-manager")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
-    ("layout", "members", "seconds"), [("managed", 1, 1), ("kubeadm", 1, 5), in_soak("kubeadm", 3, 25)]
+    ("layout", "members", "seconds"), [("managed", 1, 1), in_soak("kubeadm", 1, 5), in_soak("kubeadm", 3, 25)]
 )
 @pytest.mark.parametrize("pause", [None, in_soak(0), in_soak(0.3), in_soak(2)], ids=lambda pause: f"{pause} s apart")
 def test_several_roles_in_a_row_cost_one_wait(layout, members, seconds, pause):
@@ -56,6 +57,7 @@ def test_the_status_and_the_past_have_the_roles():
     assert ClusterView.at(world.cluster, during).manual_roles == (ManualRole.REPLICA_SET, ManualRole.SCHEDULER)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("layout", sweep(LAYOUTS, checked=["managed"]))
 @pytest.mark.parametrize("verb", ["kill", "pause"])
 @pytest.mark.parametrize(
@@ -110,6 +112,7 @@ def test_no_other_verb_starts_the_real_loop(command, error):
     assert not {"scheduler", "node"} & running_loops(world)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("members", [1, in_soak(3)])
 @pytest.mark.parametrize(
     ("role", "command"),
@@ -134,7 +137,7 @@ def test_restoring_the_manifest_by_hand_ends_the_role(members, role, command):
     assert all(part.runs and not part.disabled_loops[2:] for part in moment_of(world).parts.values())
 
 
-@pytest.mark.parametrize(("layout", "members"), [("managed", 1), ("kubeadm", 1), in_soak("kubeadm", 3)])
+@pytest.mark.parametrize(("layout", "members"), [("managed", 1), in_soak("kubeadm", 1), in_soak("kubeadm", 3)])
 @pytest.mark.parametrize("seed", cases(1, 2))
 def test_a_role_and_its_real_loop_never_run_together(layout, members, seed):
     world, random, taken = web_world(layout, members), Random(seed), set()
@@ -159,6 +162,7 @@ def test_a_role_and_its_real_loop_never_run_together(layout, members, seed):
     assert running_loops(world) >= LOOPS
 
 
+@pytest.mark.soak
 def test_a_control_plane_node_that_joins_keeps_the_roles():
     world = web_world("kubeadm")
     for command in ("take-over controller/node", "take-over scheduler", "add node/control-plane-2"):

@@ -64,6 +64,7 @@ def holders(tmp_path):
         yield [stack.enter_context(closing(Holder(tmp_path / str(slot)))) for slot in range(SLOTS)]
 
 
+@pytest.mark.soak
 def test_two_processes_share_the_slots(holders):
     with subprocess.Popen([sys.executable, "-uc", OTHER_CLIENT], cwd=ROOT, stdout=subprocess.PIPE, text=True) as other:
         position = other.stdout.readline()
@@ -71,6 +72,7 @@ def test_two_processes_share_the_slots(holders):
         assert (position, other.stdout.read()) == ("1\n", f"0\n{holders[0].server}\n")
 
 
+@pytest.mark.soak
 def test_a_command_does_not_serve_other_processes(tmp_path):
     options = {"cwd": ROOT, "env": os.environ | {"CLUSTER_VIZ_DATA": str(tmp_path)}, "text": True}
     command = [sys.executable, "-uc", f"{OTHER_CLIENT}os.read(0, 1)"]

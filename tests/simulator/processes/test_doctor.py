@@ -23,6 +23,7 @@ def run_doctor(data, **variables):
     return subprocess.run(command, cwd=ROOT, env={"PATH": "", **variables}, capture_output=True, text=True, check=False)
 
 
+@pytest.mark.soak
 def test_a_warning_before_the_first_start_is_no_failure(tmp_path):
     done = run_doctor(tmp_path, CLUSTER_VIZ_KUBECTL="/none")
     assert done.returncode == 0, done.stdout + done.stderr

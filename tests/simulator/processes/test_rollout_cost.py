@@ -12,6 +12,7 @@ pytestmark = pytest.mark.django_db(transaction=True)
 STATEMENTS_MAX = 175
 
 
+@pytest.mark.soak
 def test_a_rollout_stays_within_its_statements():
     figures = measure(rounds=3)
     assert figures["rollout_revisions"] == pytest.approx(200, abs=10)
