@@ -142,6 +142,7 @@ def test_runtime_class_says_where_its_pods_go(world, refused):
     )
 
 
+@pytest.mark.soak
 def test_a_toleration_that_another_covers_is_not_needed():
     wide = {"operator": "Exists"}
     narrow = {"key": "a", "operator": "Equal", "value": "b", "effect": "NoSchedule"}
@@ -292,6 +293,7 @@ def refusal_under(world, refused, limit, resource, body):
     return refused("create", resource, "default", body=body).message.partition(" is forbidden: ")[2]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("limit", "containers", "message"),
     [

@@ -324,6 +324,7 @@ def test_every_answer_is_one_that_a_single_store_could_give(seed: int) -> None:
     run.check_watchers()
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("seed", EVENTFUL)
 def test_the_runs_are_eventful(seed: int) -> None:
     """Otherwise the checks above are idle: there are unknown writes, refusals, reads, and watchers told to list anew."""
@@ -339,6 +340,7 @@ def test_the_runs_are_eventful(seed: int) -> None:
         assert len(run.log) > 50
 
 
+@pytest.mark.soak
 def test_a_server_is_caught_that_acknowledges_a_write_before_its_commit(monkeypatch: pytest.MonkeyPatch) -> None:
     def outcome(transaction: Transaction, pending: Pending) -> Outcome:
         return Change(transaction.revision + 1, pending.key, None, 0, 0, 0, "", 0, transaction.now)

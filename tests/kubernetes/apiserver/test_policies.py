@@ -203,6 +203,7 @@ def test_a_policy_is_reinvoked_once_after_a_later_change(world, policy, expected
     assert create(world, log="x")["data"]["log"] == expected
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("expression", "message"),
     [

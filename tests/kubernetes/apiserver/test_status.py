@@ -48,6 +48,7 @@ ALL = [pytest.param(resource, *row, "default", id=row[1]) for resource, row in K
 ALL += [pytest.param(resource, *row, "", id=row[1]) for resource, row in CLUSTER_WIDE.items()]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("resource", "version", "kind", "parts", "namespace"), ALL)
 def test_annotations_are_written_with_the_status(
     world: World, resource: str, version: str, kind: str, parts: Obj, namespace: str

@@ -40,6 +40,7 @@ def test_generated_name_ends_in_five_characters(world):
     assert len(name) == len("gen-") + 5
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("change", "message"),
     [

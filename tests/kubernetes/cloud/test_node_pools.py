@@ -111,6 +111,7 @@ def test_replicas_add_and_remove_machines(world):
     assert all(write.cause for write in writes.exclude(resource="events"))
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("world", ["managed", "kubeadm"], indirect=True)
 def test_a_node_matches_its_template_and_goes_with_its_pool(world):
     expected = template_node(world.create(NODE_POOLS, pool("small", replicas=1, template=TEMPLATE)), "small-3")
@@ -137,6 +138,7 @@ def test_an_exercise_starts_with_its_pools():
         assert "between minSize and maxSize" in cluster.shell("kubectl scale nodepool batch --replicas 51").output
 
 
+@pytest.mark.soak
 def test_terminated_and_powered_off_machines_are_replaced(world):
     fault(world, "terminate", "node/worker-1")
     fault(world, "kill", "node/worker-2")
@@ -183,6 +185,7 @@ def test_the_machines_survive_an_empty_etcd(world):
     assert phases(world) == FIRST
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("surge", [0, 1])
 def test_a_rollout_keeps_the_disruption_budget(world, surge):
     run_web(world, 3)
@@ -194,6 +197,7 @@ def test_a_rollout_keeps_the_disruption_budget(world, surge):
     assert [node["metadata"]["labels"][IMAGE_LABEL] for node in world.all("nodes")] == ["next", "next"]
 
 
+@pytest.mark.soak
 def test_a_blocked_drain_is_rolled_back_or_times_out(world):
     run_web(world, 4)
     change(world, 30, template={"image": "next"}, rollout={"drainTimeoutSeconds": 30})
@@ -206,6 +210,7 @@ def test_a_blocked_drain_is_rolled_back_or_times_out(world):
     assert "Deleted machine worker-1: the drain timed out" in events(world, "DeletedMachine")
 
 
+@pytest.mark.soak
 def test_a_machine_is_pending_while_its_zone_has_no_capacity(world):
     fault(world, "fail-create", "nodepool/worker", "zone-a")
     change(world, replicas=3)
@@ -223,6 +228,7 @@ def test_a_machine_is_pending_while_its_zone_has_no_capacity(world):
         fault(world, "fail-create", "nodepool/unknown")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("world", ["managed", "kubeadm"], indirect=True)
 def test_an_image_that_cannot_join_stops_its_rollout(world):
     fault(world, "fail-join", "nodepool/worker", "bad")
@@ -297,6 +303,7 @@ def imported(checkpoint, edit=lambda line: line):
     return read
 
 
+@pytest.mark.soak
 def test_pools_continue_in_a_copy_an_export_and_a_rewind(world):
     checkpoints.keep(world.cluster, checkpoints.Why.FAULT, found=take(world.cluster, now=world.now))
     fault(world, "fail-create", "nodepool/worker")
@@ -353,6 +360,7 @@ def crash_after(world, transactions):
     world.driver = Driver(world.host)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("seed", cases(1, 50))
 def test_crashes_neither_lose_nor_double_a_machine(world, seed):
     random, grown = Random(seed), {f"worker-{number}" for number in range(1, 5)}
@@ -369,6 +377,7 @@ def test_crashes_neither_lose_nor_double_a_machine(world, seed):
         assert machines(world) == nodes(world) == set(phases(world)) == desired
 
 
+@pytest.mark.soak
 def test_a_deleted_node_is_not_a_failure_to_join(world):
     world.run(20)
     fault(world, "kill", "kubelet/worker-1")

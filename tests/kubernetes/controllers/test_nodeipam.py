@@ -47,6 +47,7 @@ def test_a_node_that_registers_anew_gets_its_range_again_and_a_new_one_what_is_f
     assert ranges(world)["paper"] == "10.244.3.0/24"
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "spec",
     [

@@ -102,6 +102,7 @@ def test_a_new_node_is_registered(stage, nodes):
     assert nodes.taints("a") == []
 
 
+@pytest.mark.soak
 def test_a_node_that_is_heard_stays_ready(stage, nodes):
     nodes.run(600)
     assert is_true(stage.get("nodes", "", "a"), "Ready")
@@ -147,6 +148,7 @@ def test_a_no_execute_taint_also_deletes_a_finished_pod(stage, nodes):
     assert stage.pods() == []
 
 
+@pytest.mark.soak
 def test_a_replacement_is_made_while_the_evicted_pod_cannot_be_stopped(stage, nodes):
     bound_pod(stage)
     stage.create("replicasets.apps", replica_set(replicas=1, template=_tolerant_template()))
@@ -156,6 +158,7 @@ def test_a_replacement_is_made_while_the_evicted_pod_cannot_be_stopped(stage, no
     assert [is_deleting(each) for each in stage.pods()] == [True, False]
 
 
+@pytest.mark.soak
 def test_a_node_that_comes_back_loses_its_taints_and_keeps_its_pods(stage, nodes):
     bound_pod(stage)
     nodes.alive.remove("a")
@@ -167,6 +170,7 @@ def test_a_node_that_comes_back_loses_its_taints_and_keeps_its_pods(stage, nodes
     assert stage.events_of("Pod", "TaintManagerEviction") == ["Cancelling deletion of Pod default/lone"]
 
 
+@pytest.mark.soak
 def test_when_no_node_is_heard_nobody_is_evicted(stage, nodes):
     bound_pod(stage)
     nodes.alive.clear()
@@ -240,6 +244,7 @@ def test_the_rate_of_eviction_follows_the_state_of_the_zone(ready, silent, state
 TAINT = {"key": "k", "value": "v", "effect": "NoExecute", "timeAdded": timestamp(1000)}
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("tolerations", "stays"),
     [
@@ -270,6 +275,7 @@ def test_a_pod_stays_as_long_as_it_tolerates(tolerations, stays):
     assert seconds_until_eviction({"metadata": meta, "spec": {"tolerations": tolerations}}, [TAINT], 1010) == stays
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("claimed", [None, -3600, 30 * 86_400], ids=["no timeAdded", "in the past", "in the future"])
 def test_toleration_seconds_count_from_when_the_taint_was_added(claimed):
     world = World(workers=1, members=1)

@@ -69,6 +69,7 @@ def test_a_job_deleted_without_a_policy_leaves_its_pod_to_the_next_job(world):
     assert owners(world) == ["next"]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("verb", "finalizers", "options", "left"),
     [
@@ -93,6 +94,7 @@ def test_an_event_gets_no_finalizer_of_the_garbage_collector(world):
     assert world.api("delete", "events", meta["namespace"], meta["name"], options=options)["kind"] == "Status"
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("resource", "make"), [("statefulsets.apps", stateful_set), ("daemonsets.apps", daemon_set)])
 def test_revisions_keep_the_change_cause_and_are_adopted_with_the_pods(world, resource, make):
     body = make()

@@ -27,6 +27,7 @@ def test_every_namespace_has_the_certificate_of_the_api_server(stage):
         assert found["data"]["ca.crt"].startswith("-----BEGIN CERTIFICATE-----\n")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "change",
     [

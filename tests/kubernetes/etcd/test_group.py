@@ -257,6 +257,7 @@ SAYINGS = [
 ]  # fmt: skip
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("members", "faults", "say", "tone"), SAYINGS)
 def test_the_gauge_says_what_the_group_can_do(
     store_of: Callable[[int], Store], members: int, faults: list[str], say: str, tone: str

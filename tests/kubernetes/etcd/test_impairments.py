@@ -69,6 +69,7 @@ def test_writes_that_arrive_during_an_fsync_share_the_next_one(store: Store) -> 
     assert store.now - began == pytest.approx(0.6, abs=0.005)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("faults", "has_quorum"),
     [
@@ -132,6 +133,7 @@ def test_jitter_reorders_messages(store: Store) -> None:
     assert store.member(follower)["commit"] == store.member(store.leader)["commit"]
 
 
+@pytest.mark.soak
 def test_messages_and_uncommitted_entries_are_bounded(store: Store) -> None:
     leader = store.leader
     impair(store, "hold etcd")

@@ -13,7 +13,7 @@ from tests.support.soak import cases
 BLOCK = 30  # seeds
 
 
-@pytest.mark.parametrize("block", cases(2, 667))
+@pytest.mark.parametrize("block", cases(1, 667))
 def test_safety_holds_and_healing_brings_progress(block: int) -> None:
     for seed in range(block * BLOCK, (block + 1) * BLOCK):
         simulation = (SlowSimulation if seed % 2 else Simulation)(seed)
@@ -30,6 +30,7 @@ def test_the_same_seed_gives_the_same_run() -> None:
     assert trace(5) == trace(5)
 
 
+@pytest.mark.soak
 def test_the_runs_are_eventful() -> None:
     """A schedule of faults under which nobody is ever elected breaks nothing: so what happens is counted."""
     slow = [SlowSimulation(seed) for seed in range(1, 20, 2)]

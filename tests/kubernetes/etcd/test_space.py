@@ -40,6 +40,7 @@ def test_a_full_database_serves_reads_and_deletions_but_no_puts():
     world.api("delete", "configmaps", "default", "before")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("compacts", "defragmented", "is_cured"),
     [(True, 3, True), (True, 2, False), (False, 3, False)],

@@ -5,6 +5,7 @@ import pytest
 from core.kubernetes.kubelet.serving import container_id, read_log
 from core.lib.kube.podlogs import LogOptions
 from tests.support.kubernetes.kubelet.pods import container, events, make_pod, messages, ready, sh, status
+from tests.support.soak import in_soak
 from tests.support.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -27,6 +28,7 @@ def played(**more) -> World:
     return world
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("image", "command", "code", "words"),
     [
@@ -89,6 +91,7 @@ def test_failing_post_start_hook_kills_the_container() -> None:
     assert "PostStartHook failed" in messages(world)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("script", "more", "message"),
     [
@@ -175,6 +178,7 @@ def test_container_that_cannot_be_created_says_why(more: dict, reason: str, word
     assert any(words in text for text in messages(world) if text.startswith("Error: "))
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("more", "told"),
     [
@@ -217,7 +221,15 @@ def test_random_numbers_stay_what_they_were() -> None:
 
 @pytest.mark.parametrize(
     "command",
-    [[""], ["sh", "-c", ""], ["sh", "-c"], ["sh", "-c", "("], ["sh", "-c", "if " * 3000], ["sleep", "1e999"], ["é"]],
+    [
+        [""],
+        in_soak(["sh", "-c", ""]),
+        in_soak(["sh", "-c"]),
+        ["sh", "-c", "("],
+        in_soak(["sh", "-c", "if " * 3000]),
+        ["sleep", "1e999"],
+        in_soak(["é"]),
+    ],
     ids=lambda command: " ".join(command)[:12],
 )
 def test_no_command_stops_the_kubelet(command: list[str]) -> None:
@@ -234,6 +246,7 @@ def test_no_command_stops_the_kubelet(command: list[str]) -> None:
 CACHE = {"volumes": [{"name": "cache", "emptyDir": {}}, {"name": "run", "emptyDir": {}}]}
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("context", "folders", "says"),
     [
@@ -283,6 +296,7 @@ def test_a_program_that_cannot_be_started_waits_with_its_error_and_then_backs_of
     assert now["lastState"]["terminated"]["reason"] == "StartError"
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("context", "script", "says"),
     [

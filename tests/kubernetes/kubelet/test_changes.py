@@ -18,6 +18,7 @@ def set_image(world: World, image: str, *, name: str = "c", group: str = "contai
     world.patch("pods", "default", "web", patch, PatchType.STRATEGIC)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("policy", ["Always", "OnFailure", "Never"])
 def test_changed_image_restarts_the_container_whatever_the_policy(policy: str) -> None:
     world = World(workers=1)
@@ -44,6 +45,7 @@ def test_only_the_changed_one_of_two_containers_is_restarted() -> None:
     assert [each["restartCount"] for each in status(world)["containerStatuses"]] == [1, 0]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("image", "reason"), [("nginx:9.99", "ErrImagePull"), ("ngnix", "ErrImagePull"), ("Bad Name", "InvalidImageName")]
 )
@@ -142,6 +144,7 @@ def test_deadline_that_is_set_later_counts_from_the_start() -> None:
     assert status(world)["reason"] == "DeadlineExceeded"
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("annotation", "outcome"),
     [

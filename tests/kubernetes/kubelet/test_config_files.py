@@ -90,6 +90,7 @@ def test_a_missing_one_keeps_the_pod_waiting_until_it_comes(world: World) -> Non
     assert printed(world, container="c").startswith("green\n")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("mode", "context", "says"),
     [

@@ -81,6 +81,7 @@ def test_under_memory_pressure_only_pods_that_say_what_they_need_are_taken(world
     assert ready(world, "exact")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("resource", "kind", "taint"),
     [("memory", "MemoryPressure", "memory"), ("disk", "DiskPressure", "disk"), ("pids", "PIDPressure", "pid")],
@@ -113,6 +114,7 @@ def test_nobody_is_evicted_where_unused_images_can_go(world):
     assert [image["names"][1] for image in node(world)["status"]["images"]] == ["docker.io/library/nginx:1.27"]
 
 
+@pytest.mark.soak
 def test_a_pod_that_fills_more_than_its_limit_goes_though_there_is_room(world):
     fills = {"cluster-viz.dev/disk-growth": "10"}
     world.create("pods", make_pod("chatty", annotations=fills, resources={"limits": {"ephemeral-storage": "200Mi"}}))
@@ -142,6 +144,7 @@ FILLS = "dd if=/dev/zero of=/cache/big bs=1M count=50; sleep 600"
 TOO_MUCH = "Pod ephemeral local storage usage exceeds the total limit of containers 20Mi. "
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("volume", "more", "message"),
     [

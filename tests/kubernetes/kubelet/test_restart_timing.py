@@ -64,6 +64,7 @@ def test_a_reboot_clears_the_back_off():
     assert created.backoff == 10
 
 
+@pytest.mark.soak
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize("policy", ["IfNotPresent", "Always"])
 def test_a_watch_shows_only_running_until_the_back_off(policy):
@@ -74,6 +75,7 @@ def test_a_watch_shows_only_running_until_the_back_off(policy):
     assert watch(world, 180) == expected
 
 
+@pytest.mark.soak
 @pytest.mark.django_db(transaction=True)
 def test_a_kubelet_that_loses_its_memory_has_the_same_timeline():
     world = World(workers=1, profile="classroom")

@@ -53,6 +53,7 @@ def test_crash_looping_container_says_why_it_waits() -> None:
     assert f"Back-off restarting failed container c in pod web_default({uid})" in messages(world)
 
 
+@pytest.mark.soak
 def test_back_off_is_forgiven_after_ten_minutes_of_running() -> None:
     world = World(workers=1)
     world.create("pods", make_pod(image="busybox", command=["sleep", "700"]))
@@ -119,6 +120,7 @@ def test_pull_is_tried_again_after_10_20_40_seconds() -> None:
     assert moments == [1, 10, 30, 70] or moments == [1, 11, 31, 71]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("image", "policy", "reason"),
     [

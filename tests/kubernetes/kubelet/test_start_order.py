@@ -2,12 +2,13 @@
 
 import pytest
 
+from tests.support.soak import sweep
 from tests.support.world import World
 
 pytestmark = pytest.mark.django_db
 
 
-@pytest.mark.parametrize("profile", ["instant", "classroom", "realistic"])
+@pytest.mark.parametrize("profile", sweep(["instant", "classroom", "realistic"], checked=["classroom"]))
 @pytest.mark.parametrize(("image", "args"), [("nginx:1.27", []), ("hashicorp/http-echo:1.0", ["-text=up"])])
 def test_the_first_container_gets_a_port_that_all_of_them_want(profile, image, args):
     world = World(workers=1, profile=profile)

@@ -14,6 +14,7 @@ from tests.support.analysis.incidents.manifests import workload
 from tests.support.analysis.incidents.readers import causes, why
 from tests.support.analysis.why.outlook import inject
 from tests.support.linux.programs.node.shell import on_node
+from tests.support.soak import sweep
 from tests.support.traffic.clusters import view_of
 from tests.support.world import World
 
@@ -43,6 +44,7 @@ def reasons(world: World) -> set[str]:
     return {event["reason"] for event in world.all("events")}
 
 
+@pytest.mark.soak
 def test_busy_pods_delay_the_kubelet_and_then_make_pleg_unhealthy():
     world = cluster(workload(), 40, busy(replicas=30), 100)
     leases = [play(world, 10).all("leases.coordination.k8s.io", "kube-node-lease")[0] for _ in range(6)]
@@ -63,6 +65,7 @@ def test_busy_pods_delay_the_kubelet_and_then_make_pleg_unhealthy():
     assert causes(world) == []
 
 
+@pytest.mark.soak
 def test_an_evicted_leak_takes_down_the_next_node():
     world = cluster(leak(), 150, workers=2)
     first = readiness(world)
@@ -72,12 +75,14 @@ def test_an_evicted_leak_takes_down_the_next_node():
     assert causes(world) == ["create Deployment leak"]
 
 
+@pytest.mark.soak
 def test_a_larger_workload_with_a_limit_is_not_blamed():
     command = "[stress, --vm, '1', --vm-bytes, 4500M, --vm-hang, '0']"
     cache = workload("cache", f"image: polinux/stress, command: {command}, resources: {{limits: {{memory: 5Gi}}}}")
     assert causes(cluster(leak(growth=30), 30, cache, 150)) == ["create Deployment leak"]
 
 
+@pytest.mark.soak
 def test_short_bursts_are_harmless():
     world = cluster(
         workload(container="image: polinux/stress, command: [sh, -c, 'while sleep 20; do stress -c 4 -t 40; done']")
@@ -85,7 +90,7 @@ def test_short_bursts_are_harmless():
     assert not any(view_of(play(world, 15)).starved for _ in range(20))
 
 
-@pytest.mark.parametrize("protection", ["limits", "kubeReserved", "systemReserved", "off"])
+@pytest.mark.parametrize("protection", sweep(["limits", "kubeReserved", "systemReserved", "off"], checked=["limits"]))
 def test_a_protected_node_stays_ready(protection):
     world = cluster(starvation=protection != "off")
     if protection.endswith("Reserved"):
@@ -97,6 +102,7 @@ def test_a_protected_node_stays_ready(protection):
     assert not view_of(world).starved
 
 
+@pytest.mark.soak
 def test_a_reboot_ends_the_starvation():
     world = cluster(busy(), 300)
     assert readiness(world) == ["False"]
@@ -113,6 +119,7 @@ def test_the_oom_killer_ends_the_thrashing():
     assert "SystemOOM" in reasons(world)
 
 
+@pytest.mark.soak
 def test_a_node_keeps_thrashing_when_the_worker_restarts():
     world = cluster(leak(), 150)
     since = view_of(world).starved["worker-1"].event.since
@@ -122,6 +129,7 @@ def test_a_node_keeps_thrashing_when_the_worker_restarts():
     assert view_of(world).starved["worker-1"].event.since == since
 
 
+@pytest.mark.soak
 def test_a_copy_continues_with_the_same_timer():
     world = cluster(busy(), 200)
     copy = World.as_it_was(checkpoint.take(world.cluster, now=world.now), "copy")
@@ -129,6 +137,7 @@ def test_a_copy_continues_with_the_same_timer():
     assert readiness(play(copy, 90)) == ["False"]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "fault", ["stress-cpu pod/default/web 4", "stress-memory pod/default/web 8Gi", "exhaust node/worker-1 memory"]
 )
@@ -139,6 +148,7 @@ def test_an_injected_fault_is_the_cause(fault):
     assert causes(world) == ["fault Pod web" if "pod/" in fault else "fault Node worker-1"]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("growth", [200, 9], ids=["killed", "evicted"])
 def test_without_the_setting_a_leak_gets_advice_that_names_the_node(growth):
     world = cluster(leak(growth=growth), starvation=False)
@@ -147,6 +157,7 @@ def test_without_the_setting_a_leak_gets_advice_that_names_the_node(growth):
     assert "Set memory requests and limits" in text
 
 
+@pytest.mark.soak
 def test_a_slow_kubelet_starts_a_pod_late():
     world = cluster(busy(), 100)
     world.run(41 - world.now % 30)
@@ -155,6 +166,7 @@ def test_a_slow_kubelet_starts_a_pod_late():
     assert is_ready(play(world, 15).get("pods", "default", "late"))
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("reserved", "starves"), [({}, True), ({"cpu": "100m"}, False)])
 def test_the_size_and_the_reserve_of_a_pool_apply(reserved, starves):
     world = play(World(members=1, workers=1, options=ClusterOptions(autoscale=(1, 1), starvation=True)), 5)
@@ -163,6 +175,7 @@ def test_the_size_and_the_reserve_of_a_pool_apply(reserved, starves):
     assert bool(view_of(play(world, 60, busy(), 90)).starved) == starves
 
 
+@pytest.mark.soak
 def test_a_kubeadm_worker_starves_and_recovers():
     world = play(
         World(members=1, workers=1, layout="kubeadm", options=ClusterOptions(starvation=True)), 40, leak(), 150
@@ -171,6 +184,7 @@ def test_a_kubeadm_worker_starves_and_recovers():
     assert readiness(play(world, "delete deployment leak", 70)) == ["True", "True"]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("replicas", "limit", "starves"), [(1, 4, False), (2, 4, True), (1, 500, True), (25, 4, True)])
 def test_only_cpu_limits_that_fit_keep_the_node_ready(replicas, limit, starves):
     resources = f"{{requests: {{cpu: 100m}}, limits: {{cpu: {limit}}}}}"
@@ -179,6 +193,7 @@ def test_only_cpu_limits_that_fit_keep_the_node_ready(replicas, limit, starves):
     assert bool(view_of(world).starved) == starves
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("limit", "starves"), [(7650, True), (7572, False)])
 def test_the_advice_names_the_memory_to_leave(limit, starves):
     command = f"[stress, --vm, '1', --vm-bytes, {limit - 20}M, --vm-hang, '0']"

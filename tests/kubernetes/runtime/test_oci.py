@@ -85,6 +85,7 @@ def test_a_container_s_fields_decide(container: Obj, path: str, value: Any) -> N
     assert at(config(container), path) == value
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("spec", "own", "joined"),
     [
@@ -105,6 +106,7 @@ def test_namespaces_are_its_own_or_the_pod_s(spec: Obj, own: set[str], joined: s
     assert {each["type"] for each in found if "path" in each} == joined
 
 
+@pytest.mark.soak
 def test_supplemental_groups_are_listed() -> None:
     assert config(securityContext={"supplementalGroups": [9]})["process"]["user"]["additionalGids"] == [0, 9]
 
@@ -125,6 +127,7 @@ def test_volumes_are_bound_from_the_pod_s_folder() -> None:
     assert (second["destination"], second["options"][-1]) == ("/b", "ro")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("uid", [0, 1000])
 @pytest.mark.parametrize("changes", [{"drop": ["NET_RAW"]}, {"drop": ["ALL"], "add": ["NET_BIND_SERVICE"]}])
 def test_proc_shows_the_same_capabilities(uid: int, changes: Obj) -> None:

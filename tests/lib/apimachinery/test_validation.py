@@ -349,6 +349,7 @@ def test_through_a_subresource_only_metadata_counts() -> None:
     assert [cause.field for cause in causes] == ["metadata.labels"]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("name", sorted(name for name, row in REGISTRY.items() if "create" in row.verbs))
 def test_rules_survive_the_emptiest_object(name: str) -> None:
     """Conforming objects may lack anything: rules must say so, not fall over."""

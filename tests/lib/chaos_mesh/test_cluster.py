@@ -95,6 +95,7 @@ BREAKING = {
 }
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("begin", "name"), [(start, "partition"), *((create, name) for name in BREAKING)])
 def test_requests_fail_for_the_duration(world, begin, name):
     obj = BREAKING[name]
@@ -106,6 +107,7 @@ def test_requests_fail_for_the_duration(world, begin, name):
     assert ChaosExperiment.running(world.cluster.pk) is None
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("begin", [create, start])
 def test_kills_happen_once(world, begin):
     begin(world, experiment("PodChaos", action="container-kill", containerNames=["web"]))
@@ -159,6 +161,7 @@ def test_the_recovery_waits_for_the_api_server(world):
         assert faults(world) == left
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("begin", [create, start])
 @pytest.mark.parametrize(
     ("obj", "starts"),
@@ -179,6 +182,7 @@ def test_a_schedule_continues_in_a_fork(world, begin, obj, starts):
     assert faults(fork) == 1
 
 
+@pytest.mark.soak
 def test_a_schedule_limits_pauses_and_deletes_its_runs(world):
     create(world, schedule("@every 10s", delay(duration="8s"), historyLimit=2))
     world.run(41)
@@ -273,6 +277,7 @@ def test_a_student_cannot_attribute_a_fault_to_the_instructor(world, is_instruct
     assert (entry.event.by == TEACHER) is is_instructor
 
 
+@pytest.mark.soak
 def test_the_dashboard_starts_a_pasted_file(world, client):
     def send(obj):
         form = {"verb": "start", "text": "\ufeff" + yaml.safe_dump(obj, line_break="\r\n"), "here": "chaos/"}
@@ -282,6 +287,7 @@ def test_the_dashboard_starts_a_pasted_file(world, client):
     assert "NetworkChaos test starts" in send(delay()).content.decode()
 
 
+@pytest.mark.soak
 def test_the_warnings_of_a_file_are_translated(world):
     message = chaos.start(world.cluster, json.dumps(delay(target=pods_of("client"))), now=world.clock.now)
     with speaking("de"):
@@ -296,6 +302,7 @@ def test_an_update_cannot_make_a_running_experiment_invalid(world):
     assert "duration: Forbidden" in output
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("host", ["all.default.svc.cluster.local", "db-0.all.default.svc:80"])
 def test_an_external_target_can_be_a_headless_service_or_one_of_its_pods(world, host):
     spec = {"hostname": "db-0", "subdomain": "all", "containers": [{"name": "db", "image": "nginx"}]}
@@ -318,6 +325,7 @@ def test_an_experiment_waits_while_the_cluster_has_too_many_faults(world, monkey
     assert "AllInjected" in conditions(world)
 
 
+@pytest.mark.soak
 def test_a_frequent_schedule_keeps_only_its_newest_ended_faults(world, monkeypatch):
     monkeypatch.setattr("core.simulator.faults.pods.ENDED_KEPT", 2)
     create(world, delay(name="lasting"))

@@ -56,6 +56,7 @@ def test_a_killed_container_gets_requests_until_the_kubelet_notices():
     assert row.figures.failed == crash.figures.failed > 0
 
 
+@pytest.mark.soak
 def test_a_fault_for_names_that_no_service_has_is_not_survived():
     objects = {
         "dnschaos/short": experiment("DNSChaos", "short", action="error", patterns=["web"], duration="1s"),
@@ -69,6 +70,7 @@ def test_a_fault_for_names_that_no_service_has_is_not_survived():
     assert [row.verdict for row in report.rows] == [Verdict.NOT_JUDGED] * 3 + [Verdict.SURVIVED] * 2
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("fields", "words"), [({}, "without a size"), ({"size": "1MB", "oomScoreAdj": -1}, "oomScoreAdj")]
 )
@@ -79,6 +81,7 @@ def test_a_fault_that_is_partly_simulated_is_not_survived(fields, words):
     assert [note.file for note in report.assumptions if words in note.text] == ["chaos.yaml"]
 
 
+@pytest.mark.soak
 def test_a_delay_shows_the_latency_of_the_users():
     slow = delay(delay={"latency": "200ms"}, duration="20s")
     files = {"app.yaml": APPLICATION.replace(b"nginx", b"acme/web:1"), "chaos.yaml": yaml.safe_dump(slow).encode()}

@@ -8,6 +8,7 @@ import pytest
 from core.lib.kube.packing import packed
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("length", [10, 1_000, 20_000])
 def test_kept_text_takes_no_more_memory_than_it_is_long(length: int) -> None:
     value = {"a": "x" * length}

@@ -29,6 +29,7 @@ def audited(world):
     return [json.loads(line) for line in run(world, FIRST, f"cat {LOG}").splitlines()]
 
 
+@pytest.mark.soak
 def test_the_audit_log_has_the_requests_that_the_policy_selects(world):
     policy = (
         POLICY + "  - {level: RequestResponse, verbs: [create], namespaces: [default], resources: [{group: apps}]}\n"
@@ -51,6 +52,7 @@ def test_the_audit_log_has_the_requests_that_the_policy_selects(world):
     assert not AuditBatch.objects.exists()
 
 
+@pytest.mark.soak
 def test_an_exec_is_logged_as_a_switch_of_protocols(world):
     run(world, "", "kubectl run web --image=nginx:1.27")
     configure(world, {"audit-policy-file": POLICY.replace("secrets", "pods/exec")}, {"audit-log-path": LOG})
@@ -58,6 +60,7 @@ def test_an_exec_is_logged_as_a_switch_of_protocols(world):
     assert [event["responseStatus"]["code"] for event in audited(world)] == [101]
 
 
+@pytest.mark.soak
 def test_a_full_audit_log_keeps_whole_new_lines(world, monkeypatch):
     monkeypatch.setattr("core.simulator.engine.nodes.audit_log.LOG_MAX", 20_000)
     configure(world, {"audit-policy-file": POLICY + "  - level: RequestResponse\n"}, {"audit-log-path": LOG})
@@ -114,6 +117,7 @@ def test_pod_security_has_defaults_and_exemptions(world):
     run(world, "", "kubectl run a --image=nginx:1.27")
 
 
+@pytest.mark.soak
 def test_extra_names_and_flags_outlast_an_upgrade(world):
     configure(world, {}, {"service-node-port-range": "8000-8100"}, certSANs=["api.example.com"])
     phase, show = "kubeadm init phase certs apiserver", f"openssl x509 -noout -text -in {PKI}/apiserver.crt"

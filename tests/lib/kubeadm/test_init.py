@@ -43,6 +43,7 @@ def test_init_creates_an_empty_cluster_that_machines_can_join():
     run(world, "", "sleep 5; kubectl wait node/worker-2 --for=condition=Ready --timeout=60s")
 
 
+@pytest.mark.soak
 def test_init_reads_a_configuration_file_after_an_interrupted_attempt():
     world = World(layout="kubeadm", members=1, workers=0)
     refused(world, FIRST, f"kubeadm reset --force; timeout 0.5 {INIT}")

@@ -23,6 +23,7 @@ from tests.support.hostile.packs import CARD, LESSON, packed
 from tests.support.lib.language.english import english_in, is_english
 from tests.support.lib.language.english import texts_of as read
 from tests.support.markup import compact
+from tests.support.soak import in_soak
 from tests.support.teaching.labs.column import column
 from tools.docs.messages import OTHERS
 
@@ -152,7 +153,7 @@ def test_caption_has_the_decimals_of_its_language() -> None:
 
 
 @pytest.mark.django_db(transaction=True)
-@pytest.mark.parametrize("name", ["elections-and-terms", "five-wanted", "blind-drill"])
+@pytest.mark.parametrize("name", [in_soak("elections-and-terms"), in_soak("five-wanted"), "blind-drill"])
 def test_desk_is_german_at_every_step(name: str) -> None:
     browser = german()
     desk = browser.post(f"/labs/{name}/").headers["Location"]
@@ -164,6 +165,7 @@ def test_desk_is_german_at_every_step(name: str) -> None:
             assert [text for text in found if not text.startswith("wähle eines")] == []  # of keys
 
 
+@pytest.mark.soak
 @pytest.mark.django_db(transaction=True)
 def test_class_in_two_languages_is_one_class(client: Client) -> None:
     code, teacher, ada = roster.open_class(lab_named("why-three")).code, german(), german()

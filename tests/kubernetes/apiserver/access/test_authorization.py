@@ -7,6 +7,7 @@ from core.kubernetes.apiserver.access.bootstrap import CONTROLLERS
 from core.lib.kube.requests import Request, User, service_account
 from tests.support.kubernetes.apiserver.objects import config_map, pod
 from tests.support.kubernetes.apiserver.users import ALICE
+from tests.support.soak import sweep
 
 RBAC = "rbac.authorization.k8s.io"
 
@@ -107,7 +108,7 @@ def test_rule_with_names_allows_only_those(world, allow):
     assert not may(world, ALICE, "list", "", "configmaps", "", "default")
 
 
-@pytest.mark.parametrize("name", sorted(CONTROLLERS))
+@pytest.mark.parametrize("name", sweep(sorted(CONTROLLERS), checked=["deployment-controller"]))
 def test_controller_may_report_events_and_nothing_everywhere(world, name):
     user = service_account("kube-system", name)
     assert may(world, user, "create", "", "events", "", "default")

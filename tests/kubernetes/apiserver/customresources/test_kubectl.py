@@ -29,6 +29,7 @@ def test_the_objects_of_a_new_definition_need_a_second_apply(shell):
     assert '{"replicas":1}' in shell.run("kubectl get wd a -o jsonpath='{.spec}'").out
 
 
+@pytest.mark.soak
 def test_every_verb_finds_a_custom_resource(shell):
     shell.run(applying(DEFINITION))
     shell.run(applying(widget(spec={"color": "red", "replicas": 1})))

@@ -72,6 +72,7 @@ def test_managers_share_sets_map_lists_and_unspecified_maps_but_not_other_lists(
     assert apply(world, "one", WIDGETS, widget(spec={}))["spec"]["ports"] == ports[1:]
 
 
+@pytest.mark.soak
 def test_a_definition_with_more_fields_than_other_objects_may_have_can_be_applied(world):
     large = definition(version(schema=fields(**{f"field{index}": STRING for index in range(11_000)})))
     assert apply(world, "one", CRDS, large)["metadata"]["managedFields"][0]["manager"] == "one"
@@ -95,6 +96,7 @@ def test_a_request_to_a_subresource_cannot_rewrite_the_managers(world):
     assert world.api("patch", WIDGETS, "default", "a", patch, **options)["metadata"]["managedFields"] == entries
 
 
+@pytest.mark.soak
 def test_openapi_follows_the_definitions(world, crd):
     registry = Registry([crd])
     document = orjson.loads(openapi.v3(PATH, registry).body)

@@ -105,6 +105,7 @@ def lease(renewed: str) -> dict[str, Any]:
     return {"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": {"name": "l"}, "spec": spec}
 
 
+@pytest.mark.soak
 def test_every_timestamp_of_every_resource_moves_with_the_offset():
     api = Api(running_pod(), 0)
     api.world.run(30)
@@ -143,6 +144,7 @@ def test_logs_are_selected_and_dated_on_the_clients_clock(api):
     assert (line, round(api.now - parse_timestamp(stamp))) == ("b", 10)
 
 
+@pytest.mark.soak
 @offsets
 @pytest.mark.parametrize("url", [POD, f"{POD}/status", NODE])
 def test_replacing_what_was_read_writes_nothing_even_after_a_pause_and_a_restart(api, url):
@@ -165,6 +167,7 @@ def test_an_update_after_a_pause_changes_only_what_the_client_changed(api):
     assert api.get(POD)["status"]["conditions"][-1]["lastTransitionTime"] == gate["lastTransitionTime"]
 
 
+@pytest.mark.soak
 @offsets
 @pytest.mark.parametrize("source", [POD, PODS, "/api/v1/pods"])
 def test_patches_that_repeat_timestamps_from_before_a_pause_write_nothing(api, source):
@@ -209,6 +212,7 @@ def test_a_dry_run_differs_from_the_read_before_it_only_by_the_change(api):
     )
 
 
+@pytest.mark.soak
 @offsets
 def test_applying_the_same_timestamp_again_is_no_change_and_no_conflict_even_in_an_imported_copy(api):
     manifest = lease(micro_timestamp(api.now - 3.25))

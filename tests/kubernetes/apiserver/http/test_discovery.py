@@ -139,6 +139,7 @@ def test_openapi_document_has_what_kubectl_looks_for(api: Client) -> None:
     assert api.get("/openapi/v3/apis/apps/v1", if_none_match=reply.header("etag")).code == 304
 
 
+@pytest.mark.soak
 def test_openapi_references_lead_somewhere(api: Client) -> None:
     from core.kubernetes.apiserver.http.openapi import V3, documents, references
 
@@ -147,6 +148,7 @@ def test_openapi_references_lead_somewhere(api: Client) -> None:
         assert references(document, V3) <= set(document["components"]["schemas"]), path
 
 
+@pytest.mark.soak
 def test_openapi_operation_ids_are_unique(api: Client) -> None:
     paths = api.get("/openapi/v2").json["paths"]
     ids = [entry["operationId"] for path in paths.values() for entry in path.values() if isinstance(entry, dict)]

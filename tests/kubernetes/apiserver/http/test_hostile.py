@@ -18,6 +18,7 @@ from core.kubernetes.apiserver.http.query import options
 from core.kubernetes.apiserver.http.responses import Response
 from core.lib.kube.errors import BadRequest, NotAcceptable
 from tests.support.kubernetes.apiserver.http.client import Client
+from tests.support.soak import sweep
 from tests.support.work import costing_less_than
 
 MAPS = "/api/v1/namespaces/default/configmaps"
@@ -237,7 +238,7 @@ HEAVY = {
 }
 
 
-@pytest.mark.parametrize("name", HEAVY)
+@pytest.mark.parametrize("name", sweep(HEAVY, checked=["patch", "apply", "bad labels"]))
 def test_heavy_body_is_answered_in_time(api: Client, name: str) -> None:
     """Within the 3 MiB of a body: each of these kept the cluster's lock for five to thirteen seconds.
     Counted is CPU, since a busy machine is no fault."""

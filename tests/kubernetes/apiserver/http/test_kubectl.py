@@ -130,6 +130,7 @@ def test_version(kubectl: Kubectl) -> None:
     assert "Server Version: v1.37.0" in kubectl("version")
 
 
+@pytest.mark.soak
 def test_api_resources_are_listed(kubectl: Kubectl) -> None:
     listed = kubectl("api-resources")
     assert rows(listed)[0] == ["NAME", "SHORTNAMES", "APIVERSION", "NAMESPACED", "KIND"]
@@ -145,6 +146,7 @@ def test_nodes_are_ready(kubectl: Kubectl) -> None:
     assert "CONTAINER-RUNTIME" in wide
 
 
+@pytest.mark.soak
 def test_explain_reads_the_schemas(kubectl: Kubectl) -> None:
     lines = kubectl("explain", "deployment.spec.strategy").splitlines()
     assert lines[:5] == [
@@ -164,6 +166,7 @@ def test_may_i(kubectl: Kubectl) -> None:
     assert "kubernetes-admin" in kubectl("auth", "whoami")
 
 
+@pytest.mark.soak
 def test_errors_are_in_the_words_people_know(kubectl: Kubectl) -> None:
     assert kubectl("get", "pod", "nope", ok=False) == 'Error from server (NotFound): pods "nope" not found\n'
     assert kubectl("get", "widgets", ok=False) == 'error: the server doesn\'t have a resource type "widgets"\n'
@@ -193,6 +196,7 @@ def test_life_of_a_pod(kubectl: Kubectl) -> None:
     kubectl("get", "pod", "solo", ok=False)
 
 
+@pytest.mark.soak
 def test_life_of_a_deployment(kubectl: Kubectl) -> None:
     created = kubectl("create", "deployment", "web", "--image=registry.k8s.io/pause:3.10", "--replicas=3", "--port=80")
     assert created == "deployment.apps/web created\n"
@@ -247,6 +251,7 @@ spec:
 """
 
 
+@pytest.mark.soak
 def test_logs_are_read_and_followed(kubectl: Kubectl) -> None:
     kubectl("apply", "-f", "-", stdin=TALKER)
     kubectl("wait", "--for=condition=Ready", "pod/counter", "--timeout=30s")
@@ -274,6 +279,7 @@ def test_logs_are_read_and_followed(kubectl: Kubectl) -> None:
     kubectl("delete", "pod", "counter", "--grace-period=1")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("manifest", "name", "done"),
     [
@@ -294,6 +300,7 @@ def test_rollouts_of_other_workloads_go_forth_and_back(kubectl: Kubectl, manifes
     assert "deleted" in kubectl("delete", name)
 
 
+@pytest.mark.soak
 def test_a_job_is_asked_for_its_own_log(kubectl: Kubectl) -> None:
     kubectl("create", "job", "hello", "--image=busybox:1.36", "--", "sh", "-c", "echo hi")
     kubectl("wait", "--for=condition=complete", "job/hello", "--timeout=30s")
@@ -302,6 +309,7 @@ def test_a_job_is_asked_for_its_own_log(kubectl: Kubectl) -> None:
     assert "deleted" in kubectl("delete", "job", "hello")
 
 
+@pytest.mark.soak
 def test_a_load_balancer_gets_an_address(kubectl: Kubectl) -> None:
     kubectl("create", "service", "loadbalancer", "front", "--tcp=80:80")
     address = "jsonpath={.status.loadBalancer.ingress[0].ip}"
@@ -310,6 +318,7 @@ def test_a_load_balancer_gets_an_address(kubectl: Kubectl) -> None:
     assert "deleted" in kubectl("delete", "service", "front")
 
 
+@pytest.mark.soak
 def test_watch_follows_changes(kubectl: Kubectl) -> None:
     watch = subprocess.Popen(
         ["kubectl", "--kubeconfig", str(kubectl.folder / "config"), "--cache-dir", str(kubectl.folder / "cache"),
@@ -334,6 +343,7 @@ def test_watch_follows_changes(kubectl: Kubectl) -> None:
             watch.terminate()
 
 
+@pytest.mark.soak
 def test_wrong_manifest_is_refused_by_its_field(kubectl: Kubectl) -> None:
     unknown = POD.replace("name: c\n", "name: c\n    bogus: 1\n")
     output = kubectl("apply", "-f", "-", stdin=unknown, ok=False)
@@ -344,11 +354,13 @@ def test_wrong_manifest_is_refused_by_its_field(kubectl: Kubectl) -> None:
     )
 
 
+@pytest.mark.soak
 def test_unknown_kind_is_named(kubectl: Kubectl) -> None:
     typo = POD.replace("kind: Pod", "kind: Pd")
     assert 'no matches for kind "Pd" in version "v1"' in kubectl("apply", "-f", "-", stdin=typo, ok=False)
 
 
+@pytest.mark.soak
 def test_server_side_apply_and_its_conflicts(kubectl: Kubectl) -> None:
     deployment = ("create", "deployment", "own", "--image=registry.k8s.io/pause:3.10", "--dry-run=client", "-o", "yaml")
     manifest = kubectl(*deployment)
@@ -361,6 +373,7 @@ def test_server_side_apply_and_its_conflicts(kubectl: Kubectl) -> None:
     assert "deleted" in kubectl("delete", "deployment", "own")
 
 
+@pytest.mark.soak
 def test_autoscale_speaks_the_older_version(kubectl: Kubectl) -> None:
     kubectl("create", "deployment", "busy", "--image=registry.k8s.io/pause:3.10")
     kubectl("autoscale", "deployment", "busy", "--max=4", "--cpu-percent=50")
@@ -391,6 +404,7 @@ def test_body_over_the_limit_is_refused_at_the_socket(kubectl: Kubectl) -> None:
         assert reply.json()["reason"] == "RequestEntityTooLarge"
 
 
+@pytest.mark.soak
 def test_a_person_gets_a_certificate_and_comes_in_with_it(kubectl: Kubectl, tmp_path: Path) -> None:
     """The task "Issue a Certificate for a Kubernetes API Client" of the documentation, to its end."""
     key, request, certificate = tmp_path / "jane.key", tmp_path / "jane.csr", tmp_path / "jane.crt"

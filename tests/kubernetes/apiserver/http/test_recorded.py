@@ -144,6 +144,7 @@ def test_health_is_a_metric_too(api: Client) -> None:
     assert b'kubernetes_healthcheck{name="etcd",type="livez"} 1' in api.get("/metrics/slis").body
 
 
+@pytest.mark.soak
 def test_openapi_is_served_as_a_file(api: Client) -> None:
     index = api.get("/openapi/v3")
     assert index.header("content-type") == "text/plain; charset=utf-8"
@@ -187,6 +188,7 @@ def test_openapi_v2_shares_its_parameters(api: Client) -> None:
     assert all(entry["$ref"].removeprefix(parameters.V2) in shared for entry in used)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("name", ENUMS)
 def test_enums_are_of_fields_that_there_are(name: str) -> None:
     properties = definitions()[API + name]["properties"]

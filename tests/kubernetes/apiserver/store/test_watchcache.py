@@ -64,6 +64,7 @@ def test_a_cache_left_behind_by_compaction_reads_everything_anew(world, other):
         other.cache.since(behind)
 
 
+@pytest.mark.soak
 def test_changes_of_a_huge_object_leave_the_window_by_their_size(world):
     world.create("configmaps", config_map("huge"))
     cache = world.host.server.cache
@@ -85,6 +86,7 @@ def test_an_object_counts_in_the_window_until_its_deletion_has_left_it(world):
     assert all(event.size > MEGABYTE for event in list(world.host.server.cache.window)[-4:])
 
 
+@pytest.mark.soak
 def test_a_change_that_is_larger_than_the_window_is_told_to_who_is_up_to_date(world):
     cache = ApiServer(world.cluster.pk, world.clock.now, window_bytes=1000).cache
     began = cache.revision

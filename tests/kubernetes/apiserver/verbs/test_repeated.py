@@ -15,6 +15,7 @@ from core.lib.kube.objects import clone
 from core.lib.kube.requests import ADMIN, Request, node_user
 from core.models import ClusterObject
 from tests.support.kubernetes.apiserver.objects import deployment, namespace
+from tests.support.soak import in_soak
 
 CLASSES = "priorityclasses.scheduling.k8s.io"
 TIME = "2026-01-01T00:00:45Z"
@@ -147,7 +148,7 @@ def general(world, monkeypatch):
     return passed
 
 
-@pytest.mark.parametrize("is_watched", [True, False])
+@pytest.mark.parametrize("is_watched", [in_soak(True), False])
 def test_random_requests_get_the_results_of_the_general_path(world, general, monkeypatch, is_watched):
     decide, handlers, shortened = pipeline.decide, dict(repeated.HANDLERS), set()
 

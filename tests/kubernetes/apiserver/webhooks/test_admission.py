@@ -135,6 +135,7 @@ def test_a_shell_script_is_a_webhook_and_learns_of_a_dry_run():
     assert {"dry", "real"} & set(names(world, "configmaps")) == {"real"}
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("operation", "message"),
     [

@@ -49,6 +49,7 @@ def test_a_job_comes_every_minute_and_is_followed_to_its_end(world):
     }
 
 
+@pytest.mark.soak
 def test_only_so_many_finished_jobs_are_kept(world):
     world.create(CRONS, cron_job(successfulJobsHistoryLimit=2))
     world.run(600)
@@ -56,6 +57,7 @@ def test_only_so_many_finished_jobs_are_kept(world):
     assert "SuccessfulDelete" in reasons(world)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("policy", "running"),
     [
@@ -78,6 +80,7 @@ def test_a_suspended_one_makes_no_jobs(world):
     assert jobs(world) == []
 
 
+@pytest.mark.soak
 def test_of_missed_times_only_the_latest_is_made_up_for(world):
     world.create(CRONS, cron_job(suspend=True))
     world.run(600)
@@ -86,6 +89,7 @@ def test_of_missed_times_only_the_latest_is_made_up_for(world):
     assert jobs(world) == ["tick-29453770"]
 
 
+@pytest.mark.soak
 def test_a_time_too_long_ago_is_missed(world):
     world.create(CRONS, cron_job(suspend=True, schedule="0 * * * *", startingDeadlineSeconds=10))
     world.run(3700)

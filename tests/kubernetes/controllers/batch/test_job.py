@@ -43,6 +43,7 @@ def container_status(restarts, exit_code=None):
     return facts | {"restartCount": restarts, "state": state, "lastState": {}}
 
 
+@pytest.mark.soak
 def test_a_job_runs_until_enough_pods_succeeded(stage):
     make_job(stage, completions=3, parallelism=2)
     assert len(working(stage)) == 2
@@ -234,6 +235,7 @@ def test_a_success_policy_ends_a_job_early(stage):
     assert working(stage) == []
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("action", "failed", "reason"), [("FailJob", 1, "PodFailurePolicy"), ("Ignore", 0, None), ("Count", 1, None)]
 )

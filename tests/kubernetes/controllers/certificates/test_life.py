@@ -108,6 +108,7 @@ def test_a_kubelet_renews_its_own_certificate_without_anybody(world, subject, is
     assert bool(world.get(RESOURCE, "", "alice").get("status", {}).get("certificate")) is is_approved
 
 
+@pytest.mark.soak
 def test_what_is_over_is_cleaned_up(world):
     world.create(RESOURCE, request(pem("alice")))
     decide(world)

@@ -4,6 +4,7 @@ import pytest
 
 from core.lib.kube.errors import Conflict, TooManyRequests
 from tests.support.kubernetes.controllers.stage import LABELS, deployment, pod
+from tests.support.soak import in_soak
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -36,12 +37,12 @@ def evict(stage, name, **preconditions):
     ("spec", "told"),
     [
         ({"minAvailable": 3}, [4, 4, 3, 1]),
-        ({"minAvailable": "50%"}, [4, 4, 2, 2]),
-        ({"minAvailable": "30%"}, [4, 4, 2, 2]),
+        in_soak({"minAvailable": "50%"}, [4, 4, 2, 2]),
+        in_soak({"minAvailable": "30%"}, [4, 4, 2, 2]),
         ({"maxUnavailable": 1}, [4, 4, 3, 1]),
         ({"maxUnavailable": "30%"}, [4, 4, 2, 2]),
-        ({"maxUnavailable": 0}, [4, 4, 4, 0]),
-        ({"minAvailable": 9}, [4, 4, 9, 0]),
+        in_soak({"maxUnavailable": 0}, [4, 4, 4, 0]),
+        in_soak({"minAvailable": 9}, [4, 4, 9, 0]),
     ],
     ids=str,
 )
@@ -64,6 +65,7 @@ def test_a_finished_pod_is_expected_but_not_healthy(stage):
     assert numbers(stage) == [3, 1, 1, 0]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("spec", [{"maxUnavailable": 1}, {"minAvailable": "50%"}], ids=str)
 def test_the_finished_pod_of_a_job_does_not_block_evictions(stage, spec):
     template = {"metadata": {"labels": LABELS}, "spec": pod(restartPolicy="Never")["spec"]}

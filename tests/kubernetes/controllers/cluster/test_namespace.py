@@ -103,6 +103,7 @@ def test_what_has_finalizers_besides_pods_is_told_when_the_pods_are_gone(stage):
     )
 
 
+@pytest.mark.soak
 def test_the_end_of_a_namespace_is_not_worth_a_warning(caplog):
     world = World(workers=2)
     world.create("namespaces", {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "room"}})
@@ -125,6 +126,7 @@ def test_other_namespaces_are_left_alone(stage):
     assert stage.get("pods", "default", "lone")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("profile", ["instant", "classroom"])
 def test_a_client_has_time_to_delete_the_objects_that_follow_a_namespace_in_its_manifest(profile):
     world = World(members=1, workers=0, profile=profile)

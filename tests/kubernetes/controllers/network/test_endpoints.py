@@ -155,6 +155,7 @@ def test_a_changed_selector_changes_the_endpoints(stage):
     assert len(endpoints_in(stage)) == 1
 
 
+@pytest.mark.soak
 def test_two_hundred_and_fifty_pods_are_three_slices_and_few_writes(stage):
     stage.create("services", service())
     stage.create("deployments.apps", deployment(replicas=250))
@@ -168,6 +169,7 @@ def test_two_hundred_and_fifty_pods_are_three_slices_and_few_writes(stage):
     assert driven.writes < 12
 
 
+@pytest.mark.soak
 def test_one_pod_of_many_rewrites_one_slice(stage):
     stage.create("services", service())
     stage.create("deployments.apps", deployment(replicas=250))

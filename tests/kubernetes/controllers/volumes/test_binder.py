@@ -15,6 +15,7 @@ def claimed(stage, **more):
     return stage.get(CLAIMS, "default", "data")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("mode", "spec", "reason", "words"),
     [

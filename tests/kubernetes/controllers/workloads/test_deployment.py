@@ -8,6 +8,7 @@ from core.kubernetes.controllers.workloads.deployment.sizes import DESIRED, MAXI
 from core.lib.kube.objects import annotations_of, labels_of
 from core.lib.kube.requests import PatchType
 from tests.support.kubernetes.controllers.stage import deployment, template
+from tests.support.soak import in_soak
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -70,7 +71,7 @@ def test_a_deployment_without_ready_pods_is_not_available(stage):
 
 @pytest.mark.parametrize(
     ("surge", "unavailable", "most", "least"),
-    [(1, 0, 5, 4), (0, 1, 4, 3), ("25%", "25%", 5, 3), ("100%", 0, 8, 4), (0, "1%", 4, 3)],
+    [(1, 0, 5, 4), in_soak(0, 1, 4, 3), ("25%", "25%", 5, 3), in_soak("100%", 0, 8, 4), in_soak(0, "1%", 4, 3)],
     ids=["surge", "unavailable", "percent", "double", "nearly nothing rounds up"],
 )
 def test_a_rolling_update_stays_within_its_limits(stage, surge, unavailable, most, least):
@@ -138,6 +139,7 @@ def test_going_back_reuses_the_old_replica_set_under_a_new_revision(stage):
     assert annotations_of(stage.get(DEPLOYMENTS, "default", "web"))[REVISION] == "3"
 
 
+@pytest.mark.soak
 def test_history_beyond_its_limit_is_deleted(stage):
     stage.create(DEPLOYMENTS, deployment(replicas=1, revisionHistoryLimit=2))
     for minor in range(27, 33):

@@ -116,6 +116,7 @@ ANYTHING = st.recursive(
 )
 
 
+@pytest.mark.soak
 def test_long_lists_are_patched_in_time_that_grows_with_their_length():
     """What fits into a body of 3 MiB: comparing every item with every other would take minutes."""
     many = [container(f"c{number}") for number in range(30_000)]

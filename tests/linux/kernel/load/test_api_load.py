@@ -39,6 +39,7 @@ def managed() -> World:
     return world
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("arguments", "status"),
     [
@@ -72,6 +73,7 @@ def test_the_managed_layout_says_that_its_api_server_has_no_limit():
     assert seconds_of(world, "kubectl get nodes") < 0.1
 
 
+@pytest.mark.soak
 def test_lists_slow_kubectl_pods_and_controllers_until_they_stop():
     world = flooded()
     assert re.search(r"kube-apiserver\S+ +3\d{3}m +4\d\dMi", run(world, "kubectl top pods -n kube-system"))

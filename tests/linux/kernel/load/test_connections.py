@@ -34,6 +34,7 @@ def caller(connections):
     return f'load = [{{ url = "http://localhost/", rate = 90 }}]\n{SERVER}{calls}'
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("client", "busy"),
     [
@@ -65,6 +66,7 @@ def test_each_client_goes_at_the_pace_of_its_own_pod():
     assert not tasks_of(world, "client")[0].state.pools
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("client", "busy"),
     [
@@ -153,6 +155,7 @@ def test_an_ingress_balances_the_requests_of_one_connection():
     assert all("served /x" in log_of(task) for task in tasks_of(world, "api"))
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("limit", [1, 10])
 def test_short_lived_connections_spread_evenly(limit):
     world = one_pod(f"keepalive_requests = {limit}")
@@ -161,6 +164,7 @@ def test_short_lived_connections_spread_evenly(limit):
     assert rates(world) == [30, 30, 30]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("image", "rate", "limit"), [("nginx", 20, 1000), ("registry.k8s.io/hpa-example", 1, 100)])
 def test_connections_move_when_the_server_closes_them(image, rate, limit):
     world = one_pod(image=image)
@@ -172,6 +176,7 @@ def test_connections_move_when_the_server_closes_them(image, rate, limit):
     assert f"closes them after {limit} requests" in output(world)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("total", [50, in_soak(60)])
 @pytest.mark.parametrize(
     ("tool", "keeps"), [("hey", True), ("hey -disable-keepalive", False), ("ab -k", True), ("ab", False)]

@@ -18,6 +18,7 @@ def total(world, figure):
     return round(sum(getattr(task.state.load, figure) for task in tasks if task.state.load))
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("host", "ndots", "queries"),
     [
@@ -36,6 +37,7 @@ def test_the_search_list_multiplies_the_queries(host, ndots, queries):
     assert total(world, "arrivals") == 100 * queries
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("cache", "millis"), [("cache 30", 240), ("", 600), ("cache 30 {\ndisable denial cluster.local\n}", 360)]
 )
@@ -47,6 +49,7 @@ def test_the_cache_saves_cpu_time(cache, millis):
     assert total(world, "cpu_millis") == millis
 
 
+@pytest.mark.soak
 def test_a_flood_kills_coredns_and_its_victims_share_one_incident():
     world = with_web()
     run_pods(world, "front", QUICK_SERVER + 'calls = [{ url = "http://web/" }]')
@@ -83,6 +86,7 @@ def test_single_lookups_wait_in_the_queue_but_probes_do_not():
     assert "throttled at its CPU limit" in why(world, "service/kube-system/kube-dns")
 
 
+@pytest.mark.soak
 def test_clients_that_wait_slow_down_to_what_coredns_can_serve():
     world = with_web()
     run(world, f"{LIMIT}cpu=100m; sleep 20")
@@ -96,6 +100,7 @@ def test_a_kept_connection_needs_no_lookup():
     assert (arrivals(world, "web"), total(world, "arrivals")) == ([100], 0)
 
 
+@pytest.mark.soak
 def test_the_work_of_the_host_does_not_grow_with_the_rate():
     world, work = with_web(), []
     run(world, f"{LIMIT}cpu=100m,memory=1Gi; sleep 20")

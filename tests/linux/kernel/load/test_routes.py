@@ -37,6 +37,7 @@ def test_session_affinity_spreads_clients_and_keeps_each_on_one_pod():
     assert [rate % 10 for rate in rates] == [0, 0, 0]
 
 
+@pytest.mark.soak
 def test_all_replicas_get_equal_shares_after_scaling():
     world = clusters.after(clusters.two_tiers(), 10)
     for replicas in (7, 3, 8, 5):
@@ -56,6 +57,7 @@ def two_tiers(replicas):
     return world
 
 
+@pytest.mark.soak
 def test_packet_loss_does_not_use_up_the_limit_of_paths():
     world = two_tiers(12)
     fault(world, "lose", "service/default/back", "20%")

@@ -14,6 +14,7 @@ pytestmark = pytest.mark.django_db(transaction=True)
 INGRESSES = "ingresses.networking.k8s.io"
 
 
+@pytest.mark.soak
 def test_losing_a_node_overloads_the_other_pods_until_there_are_more():
     world = shop()
     assert totals(world)[:2] == (2000, 0)
@@ -47,6 +48,7 @@ def test_a_retry_storm_outlasts_its_trigger_and_ends_when_retries_are_capped():
     assert failing(world, seconds=20) == 0
 
 
+@pytest.mark.soak
 def test_a_fork_an_import_and_another_worker_continue_an_overload():
     world = shop()
     fault(world, "load", "service/default/storefront", "80")
@@ -83,6 +85,7 @@ def test_the_clocks_speed_does_not_change_the_success_rate():
     assert failing_at(60) == pytest.approx(slow, abs=0.05)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("verb", "target", "share"),
     [("fail-http", "service/default/payments", 0.025), ("fail-dns", "service/default/catalog", 0.25)],
@@ -95,6 +98,7 @@ def test_a_partial_fault_fails_its_share_in_every_second(verb, target, share):
         assert failing(world, seconds=1) == pytest.approx(share, abs=0.006)
 
 
+@pytest.mark.soak
 def test_a_deleted_dependency_fails_its_callers_and_their_logs_name_it():
     world = shop()
     service = world.api("delete", "services", "default", "catalog")
@@ -108,6 +112,7 @@ def test_a_deleted_dependency_fails_its_callers_and_their_logs_name_it():
     assert failing(world) == 0
 
 
+@pytest.mark.soak
 def test_the_ingress_tries_another_endpoint_after_a_refusal():
     world = shop()
     metadata = {"name": "idle", "namespace": "default", "labels": {"app": "storefront"}}
@@ -120,6 +125,7 @@ def test_the_ingress_tries_another_endpoint_after_a_refusal():
     assert totals(world).failed == 20 * 10 / 4
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(("lifecycle", "fails"), [({}, True), ({"preStop": {"sleep": {"seconds": 3}}}, False)])
 def test_a_rollout_fails_requests_through_the_ingress_unless_it_waits(lifecycle, fails):
     world = shop()
@@ -132,6 +138,7 @@ def test_a_rollout_fails_requests_through_the_ingress_unless_it_waits(lifecycle,
     assert (failing(world, seconds=20) > 0) is fails
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("has_checkpoint", [True, in_soak(False)])
 def test_a_rewind_has_the_load_of_that_time(has_checkpoint):
     world = shop()

@@ -49,6 +49,7 @@ def test_all_views_agree_while_a_member_is_cut_off_and_then_the_quorum_is_lost()
     assert views_on_node(world, 1) | views_of_cluster(world) == {True}
 
 
+@pytest.mark.soak
 def test_without_a_quorum_the_kubelet_restarts_the_api_server_but_not_etcd():
     side = SimulatedControlPlane()
     containers = "crictl ps -q --name etcd; crictl ps -aq --name kube-apiserver | head -1"
@@ -77,6 +78,7 @@ def test_etcdctl_waits_only_for_the_member_with_the_slow_disk():
     assert took == pytest.approx([500, 0], abs=10)
 
 
+@pytest.mark.soak
 def test_an_expired_certificate_stops_a_component_only_when_it_reconnects():
     side = SimulatedControlPlane(expires="apiserver")
     world = side.world

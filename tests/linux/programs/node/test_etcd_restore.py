@@ -57,6 +57,7 @@ def test_back_up_and_restore_one_member():
     assert [each.objects_now.filter(name="late").exists() for each in (earlier, imported)] == [True, False]
 
 
+@pytest.mark.soak
 def test_restore_three_members_from_one_copied_file():
     world = backed_up(3)
     copy = "scp control-plane-1:/opt/backup.db . && for n in 2 3; do scp backup.db control-plane-$n:/opt/; done"
@@ -79,6 +80,7 @@ def test_restore_three_members_from_one_copied_file():
     assert on_workstation(world, "kubectl create cm a") == ("configmap/a created\n", 0)
 
 
+@pytest.mark.soak
 def test_a_restore_of_one_member_ends_a_lost_quorum_and_shuts_the_old_members_out():
     world = backed_up(3)
     for number in (2, 3):
@@ -92,6 +94,7 @@ def test_a_restore_of_one_member_ends_a_lost_quorum_and_shuts_the_old_members_ou
     assert "cluster ID mismatch" in etcd_log(world, 2)
 
 
+@pytest.mark.soak
 def test_an_empty_directory_starts_an_empty_cluster_and_the_old_one_still_has_the_objects():
     world = backed_up(1)
     start_from(world, "/var/lib/mistyped")

@@ -102,6 +102,7 @@ def test_a_slow_disk_shows_in_the_health_check():
     assert "is unhealthy" in with_credentials(world, "etcdctl endpoint health --command-timeout 200ms").output
 
 
+@pytest.mark.soak
 def test_without_a_quorum_a_member_serves_only_what_it_knows_itself():
     world = etcd_world(3)
     for target in ("etcd-1", "etcd-2"):
@@ -135,6 +136,7 @@ def test_a_small_quota_raises_the_alarm_until_you_compact_defragment_and_disarm(
     assert succeed(world, "etcdctl alarm list") == ""
 
 
+@pytest.mark.soak
 def test_replace_a_member_that_lost_its_disk():
     world = etcd_world(3)
     succeed(world, f"mv {MANIFEST} /root; sleep 5; rm -rf /var/lib/etcd/member; mv /root/etcd.yaml {MANIFEST}", 2)
@@ -157,6 +159,7 @@ def test_replace_a_member_that_lost_its_disk():
     assert on_workstation(world, "kubectl create cm a") == ("configmap/a created\n", 0)
 
 
+@pytest.mark.soak
 def test_a_removed_member_exits_and_cannot_start_from_its_data():
     world = etcd_world(3)
     succeed(world, f"etcdctl member remove {SECOND}")
@@ -166,6 +169,7 @@ def test_a_removed_member_exits_and_cannot_start_from_its_data():
     assert group_status(world.cluster.pk)["total"] == 2
 
 
+@pytest.mark.soak
 @pytest.mark.django_db(transaction=True)
 def test_the_fault_wipe_does_not_repair_a_member_in_this_layout(client):
     world = etcd_world(3)

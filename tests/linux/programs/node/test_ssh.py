@@ -99,6 +99,7 @@ def test_deleting_everything_leaves_a_shell():
     assert on_node(world, "worker-1", "ls /usr/bin/ls; ls /etc/kubernetes 2> /dev/null") == ("/usr/bin/ls\n", 2)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("line", "message"),
     [

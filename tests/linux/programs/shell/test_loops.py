@@ -31,6 +31,7 @@ def variables(box):
     return [each.state.get("variables") for each in box.task.state.processes]
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("seed", cases(2, len(LAZY)))
 def test_a_lazy_loop_ends_in_the_same_state_however_it_is_observed(seed, monkeypatch):
     draw, results = random.Random(seed), []
@@ -55,6 +56,7 @@ def test_a_lazy_loop_ends_in_the_same_state_however_it_is_observed(seed, monkeyp
     assert rest == [variables(box), box.task.state.log.total]
 
 
+@pytest.mark.soak
 def test_a_week_of_logging_costs_only_the_lines_that_are_kept():
     node, box = start(LAZY[0])
     node.run(WEEK)

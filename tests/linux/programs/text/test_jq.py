@@ -8,6 +8,7 @@ import pytest
 
 from core.linux.kernel.encoding import from_bytes, from_text
 from tests.support.linux.kernel.node import Node
+from tests.support.soak import in_soak
 
 
 def pod(name, node, phase, restarts, **labels):
@@ -97,7 +98,7 @@ def test_output_and_status(box, command):
 @pytest.mark.parametrize(
     "source",
     [
-        "[range(1e15)]",
+        in_soak("[range(1e15)]"),
         "recurse(.)",
         '"x" * 1e12',
         ".[1e12] = 1",

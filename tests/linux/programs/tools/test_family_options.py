@@ -8,6 +8,7 @@ from tests.support.linux.programs.record_options import OPTION, SHORT, is_reject
 from tests.support.linux.programs.tools.container import GNU, container
 
 
+@pytest.mark.soak
 @pytest.mark.system
 def test_busybox_rejects_the_simulated_options_that_the_real_one_rejects():
     gnu, busybox, wrong = container(GNU, Node(strict=False)), Node(strict=False).idle(), {}
