@@ -32,6 +32,7 @@ def test_init_container_clones_a_page(command):
     assert "the kit's page" in sh(world_with(client, COURSE | {"index.html": "the kit's page"}), "curl -s localhost")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("args", [["clone", "--bare", "https://example.org/other"], ["config", "a.b", "c"]])
 def test_stand_in_still_succeeds_with_anything_else(args):
     assert "403" in sh(world_with(web_server(args=args)), "curl -s localhost")

@@ -2,6 +2,7 @@
 
 import pytest
 
+from tests.support.soak import in_soak
 from tests.support.terminal.kits.course import with_kit
 from tests.support.terminal.kits.local_cluster import FILES, PAGE, ROUTE, WEB, created
 from tests.support.terminal.kits.transcripts import READY, assert_transcript
@@ -14,7 +15,7 @@ GATEWAY = "kubectl apply -f /usr/share/addons/gateway-api.yaml; sleep 2; kubectl
 NODE_PORT = ("kubectl create service nodeport proxy --tcp=80:8000 --node-port=30080; sleep 3", ".*", 0)
 
 
-@pytest.mark.parametrize("layout", ["managed", "kubeadm"])
+@pytest.mark.parametrize("layout", ["managed", in_soak("kubeadm")])
 def test_workers_have_the_names_of_the_course(tmp_path, layout):
     with learner_at(created(tmp_path, "--layout", layout)) as shell:
         assert_transcript(

@@ -81,10 +81,12 @@ def test_exercise_keeps_its_nodes_and_controllers(kind, name, node, has_controll
         current_kit(cluster)
 
 
+@pytest.mark.soak
 def test_workers_have_different_numbers():
     assert list(worker_names(3, Aliases(nodes={"node02": "worker-1"}))) == ["node02", "worker-4", "worker-3"]
 
 
+@pytest.mark.soak
 def test_new_node_cannot_take_the_number_of_an_alias():
     configmaps = kit_configmaps(store(kit_of({"kit.toml": 'aliases.nodes.node02 = "worker-1"'})))
     cluster = clusters.create("c", workers=1, configmaps=configmaps)
@@ -92,5 +94,6 @@ def test_new_node_cannot_take_the_number_of_an_alias():
         faults.act(cluster, "add", "node/worker-2", now=WallClock().now)
 
 
+@pytest.mark.soak
 def test_capture_for_a_drill_reports_renamed_workers(tmp_path):
     assert capture(take(created(tmp_path, "--workers=1").cluster)).has_node_aliases

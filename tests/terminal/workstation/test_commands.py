@@ -97,6 +97,7 @@ def test_shells_in_containers_get_every_key():
         assert 'pod "test" deleted' in shell.end_input().out
 
 
+@pytest.mark.soak
 def test_tab_accepts_flags_in_any_place_and_form():
     flags = ("-n shop", "-nshop", "-n=shop", "--namespace shop", "--namespace=shop", "-v 2 -n shop")
     commands = ("logs", "get pod", "describe pods", "exec -it", "delete pod")
@@ -120,6 +121,7 @@ def test_tab_accepts_flags_in_any_place_and_form():
         assert {line: shell.complete(line) for line in expected} == expected
 
 
+@pytest.mark.soak
 def test_tab_reads_the_kubeconfig():
     with learner_at(with_pods()) as shell:
         shell.run("k create ns shop; k create cm prices -n shop; k config set-credentials tester --token=x")

@@ -86,7 +86,7 @@ from core.models import (
     WebhookCall,
     Week,
 )
-from tests.support.soak import in_soak
+from tests.support.soak import in_soak, sweep
 
 pytestmark = pytest.mark.django_db
 
@@ -223,7 +223,7 @@ def test_every_model_is_there_but_those_of_private_files_and_votes() -> None:
 @pytest.mark.parametrize(
     "queries", [pytest.param(SEARCHES[:2], id="list and search"), in_soak(SEARCHES[2:] + FILTERS, id="others")]
 )
-@pytest.mark.parametrize("model", MODELS, ids=lambda model: model.__name__)
+@pytest.mark.parametrize("model", sweep(MODELS, checked=[Cluster, Course, Revision]), ids=lambda model: model.__name__)
 def test_list_search_and_filters_open(
     staff: Client, rows: dict[type[Model], Model], model: type[Model], queries: list[str]
 ) -> None:

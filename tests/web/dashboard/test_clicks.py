@@ -72,6 +72,7 @@ def test_killed_scheduler_leaves_its_room_stopped_until_it_is_back(page: Page) -
     expect(page.locator("#faults")).to_contain_text("Healthy")
 
 
+@pytest.mark.soak
 def test_packet_is_sent_to_a_service_and_its_way_shown(page: Page) -> None:
     page.locator('#picture [data-inspect="service/default/web"]').click()
     page.locator("#inspector").get_by_role("button", name="Send a packet").click()
@@ -97,6 +98,7 @@ def test_volume_appears_leads_to_its_class_and_goes(machine: Machine, page: Page
     expect(page.locator("#picture")).not_to_contain_text("Volumes")
 
 
+@pytest.mark.soak
 def test_pending_pod_says_why_and_leads_to_the_node_that_is_too_small(machine: Machine, page: Page) -> None:
     demo, path = machine.cluster("demo"), "/api/v1/namespaces/default/pods"
     demo.post(path, make_pod("big").asks(cpu="64").obj()).raise_for_status()
@@ -138,6 +140,7 @@ def test_service_dies_with_a_kube_proxy_of_the_first_mode(page: Page) -> None:
     expect(panel).to_contain_text("KUBE-SVC-")
 
 
+@pytest.mark.soak
 def test_pod_leads_to_its_container_and_what_is_unfolded_stays_so(page: Page) -> None:
     page.locator('#picture .pod.ok[data-inspect^="pod/default/web"]').first.click()
     panel = page.locator("#inspector")
@@ -152,6 +155,7 @@ def test_pod_leads_to_its_container_and_what_is_unfolded_stays_so(page: Page) ->
     expect(panel).to_contain_text("clone3(")
 
 
+@pytest.mark.soak
 def test_what_is_broken_is_healed_from_the_menu_and_the_open_panel_shows_it(page: Page) -> None:
     page.locator('#picture [data-inspect="scheduler/"]').first.click()
     page.locator("#inspector").get_by_role("button", name="Kill", exact=True).click()
@@ -244,6 +248,7 @@ def test_node_that_runs_short_of_memory_by_a_click_says_so_and_gets_it_back(page
     expect(action(panel, "Exhaust memory")).to_be_visible()
 
 
+@pytest.mark.soak
 def test_who_watches_is_listed_and_an_admission_plugin_switched(page: Page) -> None:
     page.locator('#picture [data-inspect="apiserver/"]').click()
     panel = page.locator("#inspector")

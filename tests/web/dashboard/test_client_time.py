@@ -69,6 +69,7 @@ def test_a_client_computes_the_age_that_the_cluster_has_counted(world, wall_cloc
     assert age(cluster) == Cluster.read(cluster.pk).clock_limit - START < 100
 
 
+@pytest.mark.soak
 def test_panels_and_terminal_show_the_timestamps_of_the_api(world, wall_clock):
     pod = world.all("pods", "default")[0]["metadata"]["name"]
     created = f'creationTimestamp: "{timestamp(wall_clock.time - 60)}"'
@@ -87,6 +88,7 @@ def test_panels_and_terminal_show_the_timestamps_of_the_api(world, wall_clock):
     assert any(created in line.text for line in PANELS["versions"](moment, ADDRESS).facts.blamed)
 
 
+@pytest.mark.soak
 def test_a_watch_in_the_terminal_follows_the_clock(world, wall_clock):
     pieces = perform(Client.of(world.cluster), parse_command(["get", "service", "web", "-w"], None))
     assert next(pieces).split()[-1] == "60s"

@@ -24,6 +24,7 @@ from core.web.dashboard.search import ConceptEntry, search
 from tests.support.analysis.why.outlook import get
 from tests.support.builders import make_pod
 from tests.support.machine import ROOT
+from tests.support.soak import in_soak
 from tests.support.web.dashboard.demo import moment_of, working_world
 from tests.support.world import World
 
@@ -97,7 +98,7 @@ def test_every_concept_has_a_section_of_the_manual_and_known_placeholders():
 
 
 @on_a_cluster
-@pytest.mark.parametrize("layout", ["managed", "kubeadm"])
+@pytest.mark.parametrize("layout", [in_soak("managed"), "kubeadm"])
 def test_every_place_opens_and_shows_its_concept(layout: str):
     world = working_world(has_users=False, layout=layout)
     if layout == "managed":

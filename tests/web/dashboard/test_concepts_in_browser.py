@@ -23,6 +23,7 @@ def responses(django_db_setup: None, django_db_blocker: Any) -> Responses:
     return recorded
 
 
+@pytest.mark.soak
 def test_enter_and_a_link_of_the_text_view_unfold_the_section(responses: Responses) -> None:
     with chromium() as browser, recorded_site(responses) as origin, browser.new_page() as page:
         page.add_init_script(IDLE_FEED)

@@ -78,6 +78,7 @@ def test_a_link_that_scrolls_below_the_pointer_takes_no_highlight(page: Page) ->
         assert (page.locator("#spotlight").get_attribute("data-on") == "true") == is_lit
 
 
+@pytest.mark.soak
 def test_an_incident_shows_its_cause_which_the_keyboard_can_fix(machine: Machine, open_page: Page) -> None:
     page = open_page
     expect(page.locator("#faults")).to_have_text("Healthy")
@@ -165,6 +166,7 @@ def test_a_fix_shows_what_it_deletes_before_it_does(machine: Machine, page: Page
     assert cluster.session.get(f"{namespace}/resourcequotas/none").status_code == 404
 
 
+@pytest.mark.soak
 def test_a_pasted_block_keeps_its_indentation(open_page: Page) -> None:
     open_page.evaluate("location.hash = 'apply/'")
     editor = open_page.locator("#editor .cm-content")

@@ -9,6 +9,7 @@ from core.web.dashboard.application.status import Statuses
 from core.web.dashboard.feed.gaps import gaps_part
 from core.web.dashboard.inspect.text_view.desired_state import undone_work
 from tests.support.analysis.gaps import WEB, change, delete_pod, inject, varied_world
+from tests.support.soak import in_soak
 from tests.support.web.dashboard.demo import moment_of
 from tests.support.web.dashboard.drawn_gaps import drawn_gaps
 from tests.support.web.dashboard.recorded_site import responses_of
@@ -30,9 +31,9 @@ def broken(fault):
     ("fault", "region"),
     [
         ("kill controller-manager", "workloads"),
-        ("kill scheduler", "control-plane"),
-        ("kill kubelet/worker-1", "nodes"),
-        ("kill kube-proxy/worker-2", "nodes"),
+        in_soak("kill scheduler", "control-plane"),
+        in_soak("kill kubelet/worker-1", "nodes"),
+        in_soak("kill kube-proxy/worker-2", "nodes"),
     ],
 )
 def test_the_diagram_and_the_text_view_show_the_work_of_a_stopped_component(fault, region):

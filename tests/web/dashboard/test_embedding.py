@@ -12,7 +12,6 @@ from playwright.sync_api import Browser, Page, Request, expect
 from core.lib.instance.public import EMBED_ORIGINS
 from tests.support.chromium import chromium
 from tests.support.machine import Machine
-from tests.support.soak import in_soak
 from tests.support.web.dashboard.demo import working_world
 from tests.support.web.dashboard.geometry import VIEWPORTS
 from tests.support.web.dashboard.menus import from_menu
@@ -37,6 +36,7 @@ def browser() -> Iterator[Browser]:
         yield started
 
 
+@pytest.mark.soak
 def test_allowed_site_shows_the_live_diagram_until_the_link_is_revoked(
     page: Page, machine: Machine, browser: Browser
 ) -> None:
@@ -94,10 +94,11 @@ def still_page(transactional_db: None, level: str) -> Iterator[Page]:
         yield dashboard.page
 
 
+@pytest.mark.soak
 @pytest.mark.system
 @pytest.mark.parametrize(
     ("level", "theme", "diagram"),
-    [("application", "dark", "#application-graph"), in_soak("internals", "light", "#picture")],
+    [("application", "dark", "#application-graph"), ("internals", "light", "#picture")],
 )
 def test_saved_diagram_looks_like_the_page(
     still_page: Page, level: str, theme: str, diagram: str, tmp_path: Path
@@ -123,6 +124,7 @@ def test_saved_diagram_looks_like_the_page(
     assert [int.from_bytes(header[at : at + 4]) for at in (16, 20)] == size
 
 
+@pytest.mark.soak
 @pytest.mark.system
 @pytest.mark.parametrize("level", ["internals"])
 def test_saved_diagram_has_the_flows_and_what_the_canvas_draws(still_page: Page, tmp_path: Path) -> None:

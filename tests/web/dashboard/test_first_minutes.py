@@ -7,7 +7,6 @@ import pytest
 from playwright.sync_api import Browser, Locator, Page, expect
 
 from tests.support.machine import Machine, eventually
-from tests.support.soak import sweep
 
 
 class Hand:
@@ -130,7 +129,8 @@ TASKS: dict[str, tuple[Callable[[Hand, Machine], None], int]] = {
 }
 
 
-@pytest.mark.parametrize("task", sweep(TASKS, checked=["apply a manifest"]))
+@pytest.mark.soak
+@pytest.mark.parametrize("task", TASKS)
 def test_newcomer_gets_there(hand: Hand, machine: Machine, task: str) -> None:
     perform, clicks = TASKS[task]
     perform(hand, machine)

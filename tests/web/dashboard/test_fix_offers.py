@@ -22,6 +22,7 @@ from tests.support.analysis.incidents.readers import why
 from tests.support.analysis.why.fix_offers import CLAIM, blocked_call, ignored_volume, misspelled_selector
 from tests.support.analysis.why.outlook import get, inject
 from tests.support.analysis.why.typed_calls import with_client
+from tests.support.soak import in_soak
 from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.web.dashboard.recorded_site import in_virtual_time
 from tests.support.world import World
@@ -50,8 +51,8 @@ def offers(world: World, path: str) -> list[str]:
 @pytest.mark.parametrize(
     ("cluster", "address", "listing", "corrected"),
     [
-        (ignored_volume, CLAIM, "get pv", "Bound"),
-        (misspelled_selector, SERVICE, "get service web -o wide", "run=web"),
+        in_soak(ignored_volume, CLAIM, "get pv", "Bound"),
+        in_soak(misspelled_selector, SERVICE, "get service web -o wide", "run=web"),
         (blocked_call, CALL, "describe networkpolicy web", "80/TCP"),
     ],
 )
@@ -120,6 +121,7 @@ def test_all_views_show_the_same_notice_and_none_counts_it_as_an_incident():
         why(world, "--all")
 
 
+@pytest.mark.soak
 def test_why_searches_for_a_notice():
     world = ignored_volume()
     assert "Fix for PersistentVolumeClaim default/data\n" in why(world, "--fix")
@@ -128,6 +130,7 @@ def test_why_searches_for_a_notice():
     assert all("storageClassName" in str(each["fix"]["changes"]) for each in entries)
 
 
+@pytest.mark.soak
 def test_why_searches_for_a_typed_call():
     world = blocked_call()
     (call,) = json.loads(why(world, CALL, "--fix", "--json"))
@@ -135,6 +138,7 @@ def test_why_searches_for_a_typed_call():
     assert call["fix"]["commands"][0] in why(world, "--fix").partition("Fix for your call")[2]
 
 
+@pytest.mark.soak
 def test_why_searches_once_for_an_incident_and_its_call():
     text = why(misspelled_selector(), "--fix")
     assert "Your request failed" in text
@@ -152,6 +156,7 @@ def test_refreshes_of_a_panel_share_the_decision_until_an_object_changes(monkeyp
     assert asked == [CLAIM, CLAIM]
 
 
+@pytest.mark.soak
 def test_why_prints_the_fix_of_a_call_and_of_its_notice_once():
     world = blocked_call()
     assert [each["subject"] for each in get(world).json()["notices"]] == [f"object/{POLICIES}/default/web"]

@@ -40,6 +40,7 @@ def pod(name: str, **spec: object) -> dict[str, object]:
     return {"metadata": {"name": name, "namespace": "broken"}, "spec": {"containers": containers, **spec}}
 
 
+@pytest.mark.soak
 @pytest.mark.system
 def test_only_failures_raise_warnings_and_both_views_list_the_same() -> None:
     world = World(profile="realistic", newborn=True)

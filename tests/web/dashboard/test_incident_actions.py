@@ -107,6 +107,7 @@ def test_what_a_lab_has_set_up_gets_no_fix_and_no_mark(broken):
     assert post(broken, "find-fix", target=target).status_code == 409
 
 
+@pytest.mark.soak
 def test_without_a_fix_the_result_shows_both_ends(broken):
     kubectl(broken, "rollout undo deployment web")
     kubectl(broken, "create service clusterip billing --tcp 5432")
@@ -119,6 +120,7 @@ def test_without_a_fix_the_result_shows_both_ends(broken):
     )
 
 
+@pytest.mark.soak
 def test_an_overload_opens_its_workload_and_has_one_figure():
     change(world := shop(), "storefront", image="cluster-viz.dev/shop/storefront:1.1")
     world.run(25)
@@ -142,6 +144,7 @@ def test_the_title_and_the_status_line_count_the_same_pods():
     assert all("0 of 2 Pods ready" in report[name] for name in ("headline", "pane"))
 
 
+@pytest.mark.soak
 def test_the_title_names_the_service_of_the_outside_users():
     add_client(world := shop(), "reader", "http://catalog")
     world.run(5)

@@ -12,6 +12,8 @@ from tools.docs.messages import OTHERS, ROOT
 
 TESTS = Path(__file__).parent / "js"
 FILES = sorted(TESTS.glob("*.test.mjs"))
+LAYOUT_VARIANTS = ("crowds.test.mjs", "levels.test.mjs")  # `picture.test.mjs` stands for them in `make check`
+CHECKED_FILES = [file for file in FILES if file.name not in LAYOUT_VARIANTS]
 WITH_SWEEPS = [file for file in FILES if "./sweep.mjs" in file.read_text()]
 FITTING = {
     # a file → those of its tests that ask where words stand, and not what they say
@@ -36,7 +38,7 @@ def holds(*arguments: str | Path, all_cases: bool = False) -> None:
     assert " pass 0\n" not in done.stdout
 
 
-@pytest.mark.parametrize("file", FILES, ids=lambda path: path.name)
+@pytest.mark.parametrize("file", sweep(FILES, CHECKED_FILES), ids=lambda path: path.name)
 def test_model_layout_and_flights_hold_under_node(file: Path) -> None:
     holds(file)
 
@@ -48,7 +50,7 @@ def test_all_cases_of_a_sweep_hold(file: Path) -> None:
 
 
 @pytest.mark.parametrize("code", OTHERS)
-@pytest.mark.parametrize("file", sweep(FITTING, checked=["by-hand-layout", "collisions", "ring"]))
+@pytest.mark.parametrize("file", sweep(FITTING, checked=["collisions"]))
 def test_the_words_of_other_languages_have_room(file: str, code: str) -> None:
     catalogue = ROOT / "static" / "locale" / f"{code}.js"
     holds("--import", catalogue, f"--test-name-pattern={FITTING[file]}", TESTS / f"{file}.test.mjs", all_cases=True)

@@ -10,6 +10,8 @@ from tests.support.machine import Machine
 from tests.support.teaching.labs.solved_lab import CARD
 from tests.support.web.dashboard.staging import stage
 
+pytestmark = pytest.mark.soak
+
 PATIENCE = 60_000
 OBJECTS = """
 ---
@@ -84,7 +86,7 @@ SELECT_UP_TO = """(row) => new Promise((done) => {
 
 @pytest.fixture(scope="module")
 def lab_run(machine: Machine, browser: Browser) -> Iterator[tuple[Page, list[str]]]:
-    (folder := machine.data / "labs" / "upload" / "lesson-pane").mkdir(parents=True)
+    (folder := machine.data / "labs" / "upload" / "lesson-pane").mkdir(parents=True, exist_ok=True)
     (folder / "lab.yaml").write_text(CARD + OBJECTS)
     (folder / "lesson.md").write_text(LESSON)
     with stage(machine, browser) as (page, problems):

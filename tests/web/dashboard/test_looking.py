@@ -35,6 +35,7 @@ def reload(page: Page) -> None:
     expect(page.locator('#picture [data-inspect^="node/"]').first).to_be_attached()
 
 
+@pytest.mark.soak
 def test_wheel_leads_closer_and_the_link_leads_there_again(machine: Machine, browser: Browser) -> None:
     page = look(machine, browser)
     whole = page.locator('[data-move="all"]')

@@ -184,6 +184,7 @@ def test_text_twin_obeys_and_shows_it(page: Page) -> None:
     expect(page.get_by_role("button", name="Kill scheduler")).to_be_visible()
 
 
+@pytest.mark.soak
 def test_answer_to_a_command_does_not_replace_what_was_opened_meanwhile(open_page: Page) -> None:
     page = open_page
     held = []
@@ -216,6 +217,7 @@ def test_closed_panel_is_not_filled_by_a_late_response(open_page: Page) -> None:
     assert page.locator("#inspector h2").count() == 0
 
 
+@pytest.mark.soak
 def test_the_menu_leads_to_all_objects(open_page: Page) -> None:
     page = open_page
     panel = page.locator("#inspector")

@@ -13,7 +13,6 @@ import requests
 from playwright.sync_api import Browser, Page, expect
 
 from tests.support.machine import Machine, eventually
-from tests.support.soak import sweep
 
 NAME = "moments"
 
@@ -62,7 +61,8 @@ def fault(machine: Machine, verb: str, target: str) -> None:
     requests.post(url(machine, "faults"), json={"verb": verb, "target": target}, timeout=10).raise_for_status()
 
 
-@pytest.mark.parametrize("gap", sweep([0.3, 1.0, 2.0], checked=[0.3]))
+@pytest.mark.soak
+@pytest.mark.parametrize("gap", [0.3, 1.0, 2.0])
 def test_a_quorum_lost_while_an_election_is_told_is_seen_to_be_lost(machine: Machine, page: Page, gap: float) -> None:
     first = eventually(lambda: leader(machine), 30)
     fault(machine, "kill", first)

@@ -15,6 +15,7 @@ from core.web.dashboard.marks.pods import color_class, name_of, replica_of
 from core.web.dashboard.outlook import report_of
 from tests.support.analysis.why.outlook import get
 from tests.support.builders import make_pod
+from tests.support.soak import in_soak
 from tests.support.web.dashboard.demo import moment_of
 from tests.support.web.dashboard.scenes import clusters
 
@@ -51,7 +52,10 @@ def daemon_rollout():
     return world
 
 
-@pytest.mark.parametrize("create", [daemon_rollout, clusters.lost_node, clusters.bad_rollout, clusters.failing_pods])
+@pytest.mark.parametrize(
+    "create",
+    [in_soak(daemon_rollout), in_soak(clusters.lost_node), in_soak(clusters.bad_rollout), clusters.failing_pods],
+)
 def test_pods_have_the_names_shapes_and_colors_of_the_other_views(create):
     world = create()
     view, expected = moment_of(world), {}
@@ -73,6 +77,7 @@ def test_a_lost_node_has_its_requests_and_its_failing_flows():
     assert marks["service"]["warning"].startswith(f"still sends to {len(dead)} dead Pod")
 
 
+@pytest.mark.soak
 def test_the_timers_of_a_node_end_when_the_controllers_act():
     world = clusters.lost_node()
     due = shown(world)["timers"]["worker-2"]
@@ -87,6 +92,7 @@ def test_no_timer_runs_during_a_question_or_without_a_controller():
     assert shown(clusters.after(world, 1, "kill controller-manager"))["timers"] == {}
 
 
+@pytest.mark.soak
 def test_the_back_off_ends_with_a_restart():
     world = clusters.failing_pods()
     before = summary(world.get("pods", "default", "crashing")).restarts
@@ -94,6 +100,7 @@ def test_the_back_off_ends_with_a_restart():
     assert_happens_at(world, due, lambda: summary(world.get("pods", "default", "crashing")).restarts > before)
 
 
+@pytest.mark.soak
 def test_the_back_off_of_an_image_ends_with_a_pull():
     world = clusters.two_tiers()
     world.create("pods", make_pod("typo").image("nginx:does-not-exist").obj())
@@ -108,6 +115,7 @@ def test_the_back_off_of_an_image_ends_with_a_pull():
     assert_happens_at(world, shown(world)["backoffs"]["typo"], lambda: pulls() > before)
 
 
+@pytest.mark.soak
 def test_the_free_room_is_that_of_the_nodes_that_a_pod_tolerates():
     world, names = clusters.two_tiers(), ["worker-1", "worker-2", "worker-3"]
     free = {name: 4000 - sum(milli(held_by(pod)["cpu"]) for pod in pods_on(world, name)) for name in names}
@@ -123,6 +131,7 @@ def test_the_free_room_is_that_of_the_nodes_that_a_pod_tolerates():
     assert shown(world)["free"] == [free[emptiest], free[second]]
 
 
+@pytest.mark.soak
 def test_the_shortest_election_timer_wins_and_the_gauge_counts_the_members():
     world = clusters.two_tiers()
     first = etcd_status(world.cluster)["leader"]
@@ -177,6 +186,7 @@ def test_addresses_agree_with_the_text_view_and_are_hidden_during_a_question():
     assert shown(world, is_secret=True)["labels"]["worker-3"] == ["NotReady"]
 
 
+@pytest.mark.soak
 def test_a_cluster_without_settings_has_no_pools_and_no_further_labels():
     marks = shown(clusters.two_tiers())
     assert (marks["pools"], marks["labels"]["worker-1"]) == ({}, ["Ready"])

@@ -19,6 +19,7 @@ IS_RINGED = """(subject) => {
 }"""
 
 
+@pytest.mark.soak
 def test_the_object_view_follows_the_cluster_and_opens_its_panels(page: Page, machine: Machine) -> None:
     demo, graph = machine.cluster("demo"), page.locator("#application-graph")
     assert not page.evaluate(LOADED)

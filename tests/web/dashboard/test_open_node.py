@@ -77,6 +77,7 @@ def shop(world: World) -> World:
     return world
 
 
+@pytest.mark.soak
 def test_pod_leads_to_its_sandbox_containers_layers_volumes_and_limits() -> None:
     world = after(shop(web()), 3)
     assert list(steps(row(world, "shop")).values()) == ["done", "done", "current", "open", "open", "open"]
@@ -96,6 +97,7 @@ def test_pod_leads_to_its_sandbox_containers_layers_volumes_and_limits() -> None
     assert nginx.volumes == [("emptyDir", "/data"), ("Secret", "/login")]
 
 
+@pytest.mark.soak
 def test_pull_fills_only_the_missing_layers() -> None:
     world = pulling()
     card = row(world, "hello")
@@ -264,6 +266,7 @@ def test_a_machine_without_a_node_object_lacks_no_rule() -> None:
     assert {port.subject for port in listed if port.summary == "no rule yet"} == services_with_rule_gaps(world) == set()
 
 
+@pytest.mark.soak
 def test_crowded_node_folds_and_a_selection_unfolds() -> None:
     world = clusters.many_objects()
     detail = opened(world)
@@ -300,6 +303,7 @@ def test_viewers_and_exercises_get_no_more_than_they_may_see() -> None:
     assert not re.search("PID|nginx:1.27|128Mi<|/login|node-service", text)
 
 
+@pytest.mark.soak
 def test_node_is_rendered_again_only_after_a_change() -> None:
     world, version = web(), ""
 

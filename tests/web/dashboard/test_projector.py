@@ -26,7 +26,6 @@ from core.teaching.demos.views import caption_context
 from core.teaching.demos.virtual import VirtualDemo
 from core.web.dashboard.matrices.selection import MATRICES
 from tests.support.chromium import PATIENCE, chromium
-from tests.support.soak import sweep
 from tests.support.teaching.labs.exports import EVERY_VIEW, open_scene
 from tests.support.web.dashboard.demo import working_world
 from tests.support.web.dashboard.geometry import VIEWPORTS, cut_off_labels, overlapping_panes, small_text
@@ -160,7 +159,8 @@ def test_every_scene_can_be_read(exported: tuple[Path, int], browser: Browser) -
     assert not problems, "\n".join(problems)
 
 
-@pytest.mark.parametrize("viewport", sweep(VIEWPORTS, checked=["laptop"]))
+@pytest.mark.soak
+@pytest.mark.parametrize("viewport", VIEWPORTS)
 @pytest.mark.parametrize("name", [""], ids=["views"])
 def test_live_scenes_can_be_read_and_agree_with_the_export(
     live_scenes: list[Responses], exported: tuple[Path, int], browser: Browser, viewport: str

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+import pytest
 from django.template.loader import render_to_string
 from django.utils import translation
 from playwright.sync_api import Browser
@@ -47,6 +48,7 @@ def contents() -> Iterator[Content]:
                 )
 
 
+@pytest.mark.soak
 def test_everything_fits_in_large_type(browser: Browser) -> None:
     context = JOINING | {"qr_code": qr_code("https://kubernetes.example.edu/join/WMWMWM")}
     with speaking("de"), translation.override("de"):  # the longer language

@@ -34,6 +34,7 @@ def test_every_word_narrows_the_matches():
     assert search(view_of(world), " ") is None
 
 
+@pytest.mark.soak
 def test_failing_includes_what_kubernetes_has_not_noticed():
     world = web_cluster()
     assert found(world, "failing") == []
@@ -53,6 +54,7 @@ def test_failing_includes_what_kubernetes_has_not_noticed():
     assert (in_drill.matches, in_drill.error[:14]) == ([], "During a drill")
 
 
+@pytest.mark.soak
 def test_failing_includes_ready_pods_whose_requests_fail():
     world = shop()
     fault(world, "load", "service/default/storefront", "300")

@@ -7,7 +7,6 @@ from playwright.sync_api import expect
 
 from core.lib.kube import unreadable
 from core.web.dashboard.feed.placeholders import placeholder
-from tests.support.soak import in_soak
 
 INTERNAL = "cluster-viz failed with an internal error"
 
@@ -19,12 +18,13 @@ def blank(browser):
     page.close()
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("request_path", "query", "place", "lost"),
     [
         pytest.param("snapshot.json", "", ".veil:visible", "Connection lost", id="snapshot"),
-        in_soak("application.json", "?level=application", "#application", "not responding", id="application"),
-        in_soak("inspect/node", "#node/worker-1", "#inspector", "not responding", id="panel"),
+        pytest.param("application.json", "?level=application", "#application", "not responding", id="application"),
+        pytest.param("inspect/node", "#node/worker-1", "#inspector", "not responding", id="panel"),
     ],
 )
 def test_a_server_error_is_no_lost_connection(machine, blank, request_path, query, place, lost):
@@ -36,6 +36,7 @@ def test_a_server_error_is_no_lost_connection(machine, blank, request_path, quer
         blank.unroute_all()
 
 
+@pytest.mark.soak
 def test_the_diagram_draws_a_placeholder_of_each_kind(machine, blank):
     def with_placeholders(route):
         snapshot = route.fetch().json()

@@ -88,7 +88,11 @@ def settled(name: str, **wish: Any) -> World:
     return world
 
 
-@pytest.mark.parametrize("scene", [election, division, rollout, refusals], ids=lambda scene: str(scene.__name__))
+@pytest.mark.parametrize(
+    "scene",
+    sweep([election, division, rollout, refusals], checked=[election, rollout]),
+    ids=lambda scene: str(scene.__name__),
+)
 def test_effects_follow_their_causes_and_the_picture_ends_true(scene: Any, rewrite: bool) -> None:
     recorder = scene()
     if rewrite:
@@ -96,7 +100,8 @@ def test_effects_follow_their_causes_and_the_picture_ends_true(scene: Any, rewri
     check(recorder)
 
 
-@pytest.mark.parametrize("speed", sweep([1.0, 60.0], checked=[60.0]))
+@pytest.mark.soak
+@pytest.mark.parametrize("speed", [1.0, 60.0])
 def test_two_leaders_killed_one_after_the_other_end_in_the_true_picture(speed: float) -> None:
     recorders = []
     for gap in GAPS:

@@ -54,6 +54,7 @@ def test_clock_is_paused_and_stepped_by_keys(open_page: Page) -> None:
     expect(page.locator("#timeline")).to_contain_text("LIVE")
 
 
+@pytest.mark.soak
 def test_a_write_is_followed_and_plays_on_the_diagram(machine: Machine, open_page: Page) -> None:
     page = open_page
     demo, path = machine.cluster("demo"), "/apis/apps/v1/namespaces/default/deployments"
@@ -76,6 +77,7 @@ def test_a_write_is_followed_and_plays_on_the_diagram(machine: Machine, open_pag
     demo.session.delete(f"{demo.url}{path}/followed", timeout=30).raise_for_status()
 
 
+@pytest.mark.soak
 def test_a_packet_walks_beside_the_rules_that_it_meets(open_page: Page) -> None:
     page = open_page
     page.locator('#picture [data-inspect="service/default/web"]').click()
@@ -122,6 +124,7 @@ def test_speed_is_set_by_a_click(open_page: Page) -> None:
     expect(page.locator('#speeds [data-speed="1"]')).to_have_attribute("aria-pressed", "true")
 
 
+@pytest.mark.soak
 def test_who_drags_back_sees_the_old_leader_and_finds_the_present_again(machine: Machine, page: Page) -> None:
     expect(page.locator("#quorum")).to_have_attribute("title", re.compile("^3 of 3 running"))
     leader = page.locator("#picture .member.leader")

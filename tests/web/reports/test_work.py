@@ -37,6 +37,7 @@ def test_a_replay_has_the_failures_of_its_row_and_no_secret():
         assert value not in payload + html(report)
 
 
+@pytest.mark.soak
 def test_a_replay_starts_with_the_history_if_the_baseline_ends_on_a_heartbeat(monkeypatch):
     state = Runner.state
 
@@ -72,6 +73,7 @@ def test_the_diagram_has_each_finding_on_its_field_and_no_secret():
         assert value not in json.dumps(diagrams)
 
 
+@pytest.mark.soak
 def test_an_incident_is_german_for_a_german_reader():
     crashing = MANIFEST.replace(
         b"example.com/acme/web:1", b"busybox:1.36\n          command: [sh, -c, 'echo $PASSWORD; exit 1']"

@@ -99,6 +99,7 @@ async def test_files_folders_and_standard_input_match():
         assert "web created" in await both.apply("", "-f all")
 
 
+@pytest.mark.soak
 async def test_edits_and_scalars_match():
     async with two_clusters() as both:
         await both.apply(numbered([WEB] * len(EDITS)))
@@ -109,6 +110,7 @@ async def test_edits_and_scalars_match():
         await both.apply(text)
 
 
+@pytest.mark.soak
 async def test_warnings_and_errors_match():
     async with two_clusters() as both:
         await both.prepare("create deployment web --image nginx")

@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.scenarios import transcript
+from tests.support.soak import sweep
 from tests.support.web.dashboard.demo import working_world
 from tests.support.web.dashboard.hand import kubectl
 
@@ -33,8 +34,11 @@ def test_manifests_are_those_that_kubectl_writes() -> None:
     assert made == RECORDED
 
 
+CREATES = [command for command in RECORDED if command.startswith("create ")]
+
+
 @pytest.mark.system
-@pytest.mark.parametrize("command", [command for command in RECORDED if command.startswith("create ")])
+@pytest.mark.parametrize("command", sweep(CREATES, checked=["create deployment x --image=nginx"]))
 def test_what_was_recorded_is_what_kubectl_writes_today(command: str, tmp_path: Path) -> None:
     kubeconfig = tmp_path / "config"
     kubeconfig.write_text("{apiVersion: v1, kind: Config}")  # no cluster is asked for these

@@ -13,7 +13,7 @@ from core.simulator.faults import act
 from core.terminal.kubectl.cli.verbs.pods import rank
 from core.terminal.kubectl.cli.verified_forms import FORMS, VALUES, Form
 from core.terminal.kubectl.threads import in_thread
-from tests.support.soak import in_soak, sweep
+from tests.support.soak import sweep
 from tests.support.terminal.kubectl.cli.comparison import comparing, varied_world
 from tests.support.world import World
 
@@ -28,7 +28,7 @@ EXAMPLES = {
     "container": "side",
     "tail": "2",
 }
-CHECKED_FORMS = [form for form in FORMS if form.output in ("", "yaml")]  # each verb, and one format of `get`
+CHECKED_FORMS = [form for form in FORMS if not form.output]  # each verb
 JSON_PATH = """'jsonpath={.items[*].metadata.name} {.items[*].spec}{.spec.containers[0].image}{.none}{"\\n"}'"""
 SPECIAL_CASES = """
 get all
@@ -145,9 +145,8 @@ async def test_other_contexts_match(world):
         await both.assert_same([*READS, *(f"{line} --context reader" for line in READS)])
 
 
-@pytest.mark.parametrize(
-    "targets", [("etcd-0", "etcd-1"), in_soak(("node/worker-1", "node/worker-2"))], ids=["quorum", "nodes"]
-)
+@pytest.mark.soak
+@pytest.mark.parametrize("targets", [("etcd-0", "etcd-1"), ("node/worker-1", "node/worker-2")], ids=["quorum", "nodes"])
 async def test_outages_match(world, targets):
     def kill() -> None:
         for target in targets:
@@ -174,6 +173,7 @@ def world_after_rollouts() -> World:
     raise AssertionError("no rollout produced such Pods")
 
 
+@pytest.mark.soak
 async def test_the_commands_of_the_lesson_benchmark_are_built_in(transactional_db, wall_clock):
     async with comparing(await in_thread(world_after_rollouts)) as both:
         await both.assert_same([line.removeprefix("kubectl ") for line in lesson.READS])

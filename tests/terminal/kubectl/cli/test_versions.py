@@ -87,6 +87,7 @@ def test_the_oldest_kubectl_has_every_flag_that_the_terminal_passes_to_it() -> N
     assert missing == set()
 
 
+@pytest.mark.soak
 @pytest.mark.system
 def test_the_help_of_the_installed_kubectl_lists_every_flag(tmp_path: Path) -> None:
     """The help leaves out deprecated flags. To check another version, put it first on the PATH."""

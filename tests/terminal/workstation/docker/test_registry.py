@@ -33,6 +33,7 @@ def test_an_image_runs_only_after_its_push(shell):
     assert "denied" in shell.fails(f"docker tag {IMAGE} nginx; docker push nginx")
 
 
+@pytest.mark.soak
 def test_a_reused_tag_is_stale_until_the_node_pulls_again(shell):
     publish(shell, "one")
     shell.start_pod("first", IMAGE)
@@ -48,6 +49,7 @@ def test_a_reused_tag_is_stale_until_the_node_pulls_again(shell):
     assert versions.split() == ["one", "one", "two", "two", "one"]
 
 
+@pytest.mark.soak
 def test_the_kubelet_uses_the_user_of_the_image(shell):
     for tag, user in (("1", "app"), ("2", "ghost")):
         shell.build(f"FROM alpine\nRUN adduser -D -u 1234 app\nUSER {user}\nCMD id", f"--push -t acme/app:{tag}")
@@ -56,6 +58,7 @@ def test_the_kubelet_uses_the_user_of_the_image(shell):
     assert shell.status_of("ghost")["state"]["waiting"]["reason"] == "CreateContainerError"
 
 
+@pytest.mark.soak
 def test_a_description_replaces_only_an_image_whose_code_cannot_run(shell):
     assert "Describing an image" in shell.build('FROM node\nCMD ["node", "app.js"]', "--push -t acme/app:node")
     shell.build("FROM python\nCMD ./start.sh", "--push -t acme/app:py")

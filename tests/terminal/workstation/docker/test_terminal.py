@@ -30,6 +30,7 @@ def test_images_reach_the_nodes_without_a_registry():
         assert "docker.io/library/app:env\n" in shell.run("minikube image ls").out
 
 
+@pytest.mark.soak
 def test_ctrl_c_ends_a_step_and_a_container_has_a_terminal():
     with learner_at(World(workers=1)) as shell:
         shell.run("printf 'FROM alpine\\nRUN seq 4710 4712; sleep 999' > Dockerfile")

@@ -33,6 +33,7 @@ def opened(state: Responses, viewport: ViewportSize = SMALL_LAPTOP) -> Iterator[
         yield dashboard
 
 
+@pytest.mark.soak
 def test_each_stage_of_a_failure_is_announced_once():
     healthy, *states = recorded((3, "kill node/worker-2"), (10,), (45,), (20,), (300,), (5, "restart node/worker-2"))
     with opened(healthy) as dashboard:

@@ -23,6 +23,7 @@ def stages(world: World, **changes: object) -> list[str]:
     return [stage["text"] for stage in report.get("stages", ())]
 
 
+@pytest.mark.soak
 def test_a_stage_keeps_its_text_while_time_passes():
     world = clusters.two_tiers()
     assert stages(world) == []
@@ -36,6 +37,7 @@ def test_a_stage_keeps_its_text_while_time_passes():
     assert stages(clusters.after(world, 12)) == first
 
 
+@pytest.mark.soak
 def test_a_second_incident_is_named():
     world = clusters.after(clusters.two_tiers(), 15, "kill node/worker-2", "kill etcd-1")
     assert [text for text in stages(world) if text.startswith("Another incident") and "etcd-1" in text]

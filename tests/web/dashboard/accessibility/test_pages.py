@@ -95,6 +95,7 @@ def test_each_caption_of_a_demo_is_announced_once(page: Page):
         assert announced.count(text) == 1
 
 
+@pytest.mark.soak
 def test_the_text_view_keeps_the_focus(page: Page, cluster_url: str):
     page.goto(f"{cluster_url}text/")
     page.get_by_role("button", name="Kill node/worker-2").focus()

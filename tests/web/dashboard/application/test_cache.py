@@ -20,6 +20,7 @@ pytestmark = pytest.mark.django_db
 QUERY = Query(["object/configmaps/default/settings", "pod/default/*"])
 
 
+@pytest.mark.soak
 def test_an_idle_cluster_builds_no_document_and_reads_no_node():
     world = World(members=1, workers=1)
     kubectl(world, "run web --image=nginx:1.27 --port=80 --expose")
@@ -52,6 +53,7 @@ def test_each_kind_of_viewer_gets_its_own_document():
                 assert cache.document_json(each, QUERY) == orjson.dumps(document_of(each, QUERY))
 
 
+@pytest.mark.soak
 def test_an_event_that_no_mark_reads_builds_no_document():
     world = World(members=1, workers=1)
     first = cache.document_json(view_of(world), QUERY)

@@ -23,7 +23,7 @@ from core.web.dashboard.inspect.panel_access import as_seen
 from core.web.dashboard.recording.page import content_of
 from core.web.dashboard.recording.period import period_of
 from tests.support.kinds import examples, row_of
-from tests.support.soak import sweep
+from tests.support.soak import in_soak
 from tests.support.teaching.labs.catalog import CATALOGUE
 from tests.support.teaching.labs.pictures import Pictures, text_of
 from tests.support.upgrade.clusters import run
@@ -176,6 +176,7 @@ def test_a_failed_node_adds_no_owners_to_the_overview(world):
     assert not [edge for edge in document.edges if edge.source in tones and edge.target in tones]
 
 
+@pytest.mark.soak
 def test_a_rollout_shows_both_replicasets(world):
     kubectl(world, "set image deployment/web nginx=nginx:1.72")
     run(world, 20)
@@ -184,7 +185,7 @@ def test_a_rollout_shows_both_replicasets(world):
     assert {(card.count, card.tone) for card in pods_in(document)} == {(3, ""), (1, "bad")}
 
 
-@pytest.mark.parametrize("options", [{}, {"layout": "kubeadm"}])
+@pytest.mark.parametrize("options", [{}, in_soak({"layout": "kubeadm"})])
 def test_system_objects_are_drawn_only_as_subjects(options):
     world = World(members=1, workers=1, **options)
     run(world, 5)
@@ -233,6 +234,7 @@ def test_a_field_of_a_controlled_pod_leads_to_the_template(world):
     assert probe.path == ("spec", "template", "spec", "containers", 0, "readinessProbe")
 
 
+@pytest.mark.soak
 @pytest.mark.system
 def test_the_helm_lab_draws_a_release_with_its_revisions():
     """Its solution needs the real Helm, so this test creates the objects of the step `break`."""
@@ -281,7 +283,8 @@ class WithPods:
         return self.pods if resource == "pods" else self.objects.all(resource, namespace)
 
 
-@pytest.mark.parametrize("has_owner", sweep([True, False], checked=[True]))
+@pytest.mark.soak
+@pytest.mark.parametrize("has_owner", [True, False])
 def test_a_thousand_pods_fold_and_the_failed_one_stays_in_sight(world, has_owner):
     view = ClusterView.of(world.cluster)
     pods = [clone(view.objects.all("pods", "default")[0]) for _ in range(1000)]

@@ -37,6 +37,7 @@ def card_of(document: Document, subject: str) -> Card:
     return next(card for card in document.cards if subject in card.subjects)
 
 
+@pytest.mark.soak
 def test_callers_are_joined_to_their_targets_or_to_what_refuses_them() -> None:
     document = document_of(view_of(failing_clients()), Query())
     assert ("good", "", "web") in lines_of(document, "met")
@@ -66,6 +67,7 @@ def test_exercises_and_recordings_get_no_causes() -> None:
         assert not [text for text in ("wbe", "list pods", CONFIGURED_HOST) if text in repr(document)]
 
 
+@pytest.mark.soak
 def test_a_request_takes_one_of_the_rules_and_the_next_can_take_another() -> None:
     view, request, picked = view_of(failing_clients()), "pod/default/good,service/default/web,,1", set()
     for _ in range(6):
@@ -79,6 +81,7 @@ def test_a_request_takes_one_of_the_rules_and_the_next_can_take_another() -> Non
     assert len(picked) > 1
 
 
+@pytest.mark.soak
 def test_a_request_to_a_service_without_callers_starts_in_its_namespace() -> None:
     world = failing_clients()
     kubectl(world, "create namespace other")
@@ -192,6 +195,7 @@ def test_request_to_a_cluster_ip_needs_no_lookup() -> None:
     assert by_address.cards[0].request == f"pod/default/good,{address},80,2"
 
 
+@pytest.mark.soak
 def test_a_steady_rate_stays_exact_while_the_pods_change() -> None:
     world = World("demo", members=1, workers=2)
     kubectl(world, "create deployment web --image=nginx:1.27")

@@ -50,6 +50,7 @@ def test_a_link_opens_a_group_of_drills() -> None:
         expect(group.get_by_role("heading", name="Users and RBAC")).to_be_in_viewport(ratio=1)
 
 
+@pytest.mark.soak
 def test_a_phone_shows_three_demos_at_once() -> None:
     with first_visit("/demos/#demo-topics", VIEWPORTS["phone"]) as page:
         expect(page.locator(".demo-card").nth(2)).to_be_in_viewport(ratio=1)

@@ -56,6 +56,7 @@ def test_redaction_keeps_names_and_drops_text_that_it_cannot_check():
     assert without_quotations(content, ConfidentialValues(["info"])) == expected
 
 
+@pytest.mark.soak
 def test_job_reports_its_progress_and_records_what_the_cluster_shows(client, monkeypatch):
     LabRun.objects.create(cluster=incident().cluster, lab="why-three", fog={"scheduler": "later"})
     shown, publish = [], positions.publish
@@ -99,6 +100,7 @@ def test_job_gets_a_consistent_history_that_was_read_before_the_lock(change, mon
     assert (len(read[Revision].rows) < 20) == (change != "reset")
 
 
+@pytest.mark.soak
 def test_command_writes_the_period_in_a_language(tmp_path):
     incident()
     path = tmp_path / "incident.html"
@@ -110,6 +112,7 @@ def test_command_writes_the_period_in_a_language(tmp_path):
     assert "Maschine" in {lane["kind"] for lane in history["lanes"]}
 
 
+@pytest.mark.soak
 def test_recording_that_starts_before_the_first_write_has_the_objects(client):
     cluster = incident().cluster
     cluster.started -= 1  # on a running clock, the first write comes a moment after the start

@@ -111,12 +111,14 @@ def test_the_views_agree_after_the_sources_have_changed(world, name, cwd):
     assert process["cwd"] == cwd
 
 
+@pytest.mark.soak
 def test_the_command_is_that_of_the_first_process(world):
     shown = facts.read(moment_of(world), "default", "db", "sidecar")
     output, _ = on_node(world, shown.node, f"crictl exec {shown.id} cat /proc/1/cmdline")
     assert output.split("\0")[:-1] == shown.inside.config["process"]["args"]
 
 
+@pytest.mark.soak
 def test_a_container_that_restarts_with_a_new_image_gets_the_new_values(world):
     world.patch("secrets", "default", "keys", {"stringData": {"PASSWORD": "changed"}})
     pod = world.get("pods", "default", "db")

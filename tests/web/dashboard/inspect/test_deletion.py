@@ -37,6 +37,7 @@ def test_what_has_lost_its_owner_goes() -> None:
     assert asked.why.text == f"What else is deleted? {told}"
 
 
+@pytest.mark.soak
 def test_nothing_goes_with_what_owns_nothing() -> None:
     world = World(workers=0)
     world.create("configmaps", config_map("a"))
@@ -61,6 +62,7 @@ def test_a_dead_node_takes_its_pods_along_and_one_that_runs_comes_back() -> None
     )
 
 
+@pytest.mark.soak
 def test_a_service_takes_its_endpoints_along() -> None:
     asked = deleted(working_world(), "services/default/web")
     assert {one.row.kind for one in asked.rows["gone"]} == {"EndpointSlice", "Endpoints"}

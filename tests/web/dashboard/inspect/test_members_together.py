@@ -62,6 +62,7 @@ def test_a_member_tells_what_it_hears(client: Client, faults: list[str], whose: 
     assert never not in page
 
 
+@pytest.mark.soak
 def test_a_wiped_member_is_told_alike_everywhere(client: Client) -> None:
     """Gauge, pill, status, home card and text view are told one verdict."""
     world = World("lab", workers=0)
@@ -79,6 +80,7 @@ def test_a_wiped_member_is_told_alike_everywhere(client: Client) -> None:
     assert ">∅</text>" in home
 
 
+@pytest.mark.soak
 def test_the_repair_of_a_wiped_member_is_marked_as_simulated(client: Client) -> None:
     world = World("lab", workers=0)
     verbs = ("kill", "restart", "kill", "wipe", "restart")

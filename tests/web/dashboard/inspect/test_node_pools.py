@@ -7,6 +7,7 @@ from core.lib.kube.node_pools import NODE_POOLS
 from core.models import LabRun
 from core.web.dashboard.feed.compact import compact
 from tests.support.analysis.why.outlook import get
+from tests.support.soak import in_soak
 from tests.support.web.dashboard.scenes import clusters
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -50,11 +51,14 @@ def test_a_drill_has_no_buttons_for_the_cloud():
         assert 'data-target="nodepool/' not in page
 
 
-@pytest.mark.parametrize("fields", [{}, {"spec": 1, "status": 1}, {"spec": {}, "status": {"machines": [1]}}])
+@pytest.mark.parametrize(
+    "fields", [in_soak({}), {"spec": 1, "status": 1}, in_soak({"spec": {}, "status": {"machines": [1]}})]
+)
 def test_a_users_own_resource_with_the_same_name_is_a_custom_object(fields):
     assert compact(NODE_POOLS, {"kind": "NodePool", "metadata": {"name": "own"}, **fields})["custom_kind"] == "NodePool"
 
 
+@pytest.mark.soak
 def test_the_incident_of_a_cloud_fault_links_to_its_pool():
     world = clusters.failing_pools()
     report = get(world).text

@@ -22,12 +22,14 @@ def test_the_api_runs_while_any_server_does_and_each_has_its_buttons() -> None:
     assert "runs this component as a static Pod: apiserver on control-plane-1, apiserver-2 on" in panel.notes[0]
 
 
+@pytest.mark.soak
 def test_a_single_node_cannot_start_a_standby() -> None:
     panel = scheduler(moment_of(World(layout="kubeadm", members=1, workers=1)), "")
     assert "replicate" not in [each.verb for each in panel.acts]
     assert "moves the manifest to /etc/kubernetes/kube-scheduler.yaml" in panel.notes[0]
 
 
+@pytest.mark.soak
 def test_a_node_says_whether_it_holds_the_control_plane():
     view = ClusterView.of(World(layout="kubeadm", members=1, workers=1).cluster)
     assert [node_panel(view, name).kick for name in ("control-plane-1", "worker-1")] == [

@@ -28,10 +28,12 @@ def test_the_panels_offer_to_disable_and_then_to_enable(client, layout):
     assert "The job controller is disabled" in page(client, world, "text/")
 
 
+@pytest.mark.soak
 def test_a_controller_of_the_cloud_has_no_such_button(client):
     assert 'data-verb="disable"' not in page(client, web_world(), "inspect/controller/csi-attacher")
 
 
+@pytest.mark.soak
 def test_the_panel_of_a_role_has_no_button_that_would_be_refused(client):
     world = web_world()
     do(world, "take-over scheduler")
@@ -56,6 +58,7 @@ def test_a_lab_that_hides_the_controller_manager_hides_its_controllers(client):
     assert "hidden for now" in f"{response.text} {response.headers}"
 
 
+@pytest.mark.soak
 @pytest.mark.django_db(transaction=True)
 def test_a_saved_demo_repeats_the_fault_and_the_role(client, tmp_path):
     world = web_world()

@@ -55,6 +55,7 @@ def test_the_panel_and_the_text_view_show_the_last_minute(client: Client) -> Non
     assert all(words in text for words in ("Requests in the last minute", "50 %", "default/client", "timed out"))
 
 
+@pytest.mark.soak
 def test_a_single_failure_is_described_in_the_singular() -> None:
     assert period_text(0, 1, 1, 1)[1].startswith("1 of 1 request failed in ")
 
@@ -72,6 +73,7 @@ def test_the_feed_carries_counts_beside_the_event_log() -> None:
     assert [entry["paths"][0][3] for entry in snapshot_then(server, world.now - 2)["traffic"]] == ["success"]
 
 
+@pytest.mark.soak
 def test_the_impact_report_says_whether_it_counted_or_estimated() -> None:
     world = working_world(has_users=False)
     act(world.cluster, "kill", "node/worker-1", by="test", now=world.clock.now)

@@ -22,6 +22,7 @@ from core.web.dashboard.recording.redacted_view import redacted_view
 from tests.support.analysis.incidents.readers import why
 from tests.support.analysis.why.outlook import get
 from tests.support.analysis.why.typed_calls import BLOCK_EGRESS, EXEC, typed, with_client
+from tests.support.soak import in_soak
 from tests.support.traffic.clusters import view_of
 
 pytestmark = pytest.mark.django_db
@@ -66,7 +67,12 @@ def is_offered(world):
     return "typed_call" in get(world).json()
 
 
-@pytest.mark.parametrize(("line", "path", "reason"), CASES.values(), ids=CASES)
+CHECKED = ("lookup", "404", "policy", "run", "workstation", "forward", "node", "certificate", "token", "write")
+
+
+@pytest.mark.parametrize(
+    ("line", "path", "reason"), [case if name in CHECKED else in_soak(*case) for name, case in CASES.items()], ids=CASES
+)
 def test_a_failed_call_is_explained_and_is_no_incident(line, path, reason):
     world = typed(with_client(), line)
     report = get(world).json()

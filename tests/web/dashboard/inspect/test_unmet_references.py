@@ -13,6 +13,7 @@ from core.web.common.access.visitor import Visitor
 from core.web.dashboard.inspect.disclosure import disclosed_references
 from core.web.dashboard.inspect.panel_access import as_seen
 from tests.support.analysis.references.generator import application, edited
+from tests.support.soak import in_soak
 from tests.support.traffic.clusters import view_of
 from tests.support.web.dashboard.recorded_site import in_virtual_time
 
@@ -32,9 +33,9 @@ def listed(client, world, path, **headers):
     [
         ("target-port 8080", "service/default/web", "The Pod listens on 80, not on 8080."),
         ("variable GRETING", "object/deployments.apps/default/web", "GREETING"),
-        ("probe 8081", "pod/default/{pod}", "spec.containers[0].readinessProbe.tcpSocket.port"),
-        ("volume 5Gi", "claim/default/data", "1Gi, ReadWriteOnce, manual"),
-        ("scale-target wbe", "autoscaler/default/web", "Deployment wbe does not exist."),
+        in_soak("probe 8081", "pod/default/{pod}", "spec.containers[0].readinessProbe.tcpSocket.port"),
+        in_soak("volume 5Gi", "claim/default/data", "1Gi, ReadWriteOnce, manual"),
+        in_soak("scale-target wbe", "autoscaler/default/web", "Deployment wbe does not exist."),
     ],
 )
 def test_a_mistake_is_listed_unless_an_exercise_hides_it(client, mistake, panel, text):
@@ -70,6 +71,7 @@ def test_a_read_only_visitor_gets_the_same_states_without_files(client, monkeypa
     assert FOUND.findall(after) == [MASK, MASK, "blue"]  # B_GREETING has that value, and can be from the Secret
 
 
+@pytest.mark.soak
 def test_a_container_that_cannot_start_lists_only_the_cause(client):
     rows = listed(client, application("variable GRETING"), "inspect/object/deployments.apps/default/web")
     assert rows.count("<li>") == 1

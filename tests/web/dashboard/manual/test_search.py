@@ -10,6 +10,7 @@ from core.web.dashboard.manual.pages import all_pages, search_index
 from core.web.dashboard.manual.query import topics
 from core.web.dashboard.manual.rendering import render_page
 from core.web.dashboard.manual.search import SearchIndex
+from tests.support.soak import in_soak
 
 QUESTIONS = tomllib.loads(Path(__file__).with_name("questions.toml").read_text())
 PAGES = {
@@ -35,7 +36,7 @@ def is_answered(question: str, answers: str) -> bool:
     return not {*sections, *pages}.isdisjoint(answers.split())
 
 
-@pytest.mark.parametrize(("table", "share"), [("required", 1), ("tuning", 0.8), ("held_out", 0.7)])
+@pytest.mark.parametrize(("table", "share"), [("required", 1), in_soak("tuning", 0.8), in_soak("held_out", 0.7)])
 def test_an_answer_is_among_the_first_three_results(table: str, share: float) -> None:
     questions = QUESTIONS[table]
     missed = [question for question, answers in questions.items() if not is_answered(question, answers)]

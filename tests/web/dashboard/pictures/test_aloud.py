@@ -23,7 +23,6 @@ from core.web.dashboard.inspect.registry import PANELS
 from tests.support.axe import violations
 from tests.support.lib.language.english import english_in
 from tests.support.machine import ROOT, Machine, eventually
-from tests.support.soak import sweep
 from tests.support.web.dashboard.menus import revealed
 from tests.support.web.dashboard.pictures.states import Story, at_rest, eventful
 from tests.support.web.reports.samples import MANIFEST
@@ -223,7 +222,8 @@ def test_panels(visit: Visit, look: str, kinds: list[str]) -> None:
         one.judge(kind, "#inspector")
 
 
-@pytest.mark.parametrize("look", sweep(LOOKS, checked=["laptop"]))
+@pytest.mark.soak
+@pytest.mark.parametrize("look", LOOKS)
 def test_pages_that_have_an_address(visit: Visit, look: str) -> None:
     one = visit(look)
     for template, (address, dealt) in PAGES.items():
@@ -256,6 +256,7 @@ def test_the_challenge(visit: Visit) -> None:
     one.judge("challenges/run.html")
 
 
+@pytest.mark.soak
 def test_a_resilience_report(visit: Visit, tmp_path: Path) -> None:
     one = visit("laptop")
     one.page.goto("resilience/")

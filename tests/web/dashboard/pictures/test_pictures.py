@@ -15,14 +15,12 @@ import pytest
 from playwright.sync_api import Browser, BrowserContext, Page, expect
 
 from tests.support.axe import violations
-from tests.support.soak import sweep
 from tests.support.web.dashboard.pictures.states import SIZES, STATES, Story, slug
 
 KNOWN = Path(__file__).parent / "known"
 SCALE = 3
 TOLERANCE = 0.002  # the share of pixels that may differ: a few words
 ATTEMPTS = 8  # the diagram is redrawn up to four times a second until it has settled
-CHECKED = ["a node"]  # it has the diagram, a failure and a panel
 COMPARE = (Path(__file__).parent / "compare.js").read_text()
 
 
@@ -70,7 +68,8 @@ def screenshot(page: Page) -> str:
     return "data:image/png;base64," + page.context.new_cdp_session(page).send("Page.captureScreenshot", options)["data"]
 
 
-@pytest.mark.parametrize("name", sweep(STATES, CHECKED))
+@pytest.mark.soak
+@pytest.mark.parametrize("name", STATES)
 def test_state_is_shown(
     name: str,
     album: str,

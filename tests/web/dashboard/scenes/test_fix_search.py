@@ -68,6 +68,7 @@ def test_a_notice_is_quiet_moves_nothing_and_leads_to_its_panel(dashboard):
         expect(each).to_be_hidden()
 
 
+@pytest.mark.soak
 def test_a_search_outlasts_refreshes_and_other_panels_until_its_fix_is_applied(dashboard):
     page, _, responses = dashboard
     panel, path, held = page.locator("#inspector"), f"{CLUSTER}inspect/{CLAIM}", []

@@ -97,6 +97,7 @@ def test_an_incident_replaces_the_log_and_the_timeline_starts_closed():
         expect(page.locator("#was-words")).to_have_text("00:00:20")
 
 
+@pytest.mark.soak
 def test_the_diagram_moves_only_while_the_clock_runs_and_the_tab_is_visible():
     responses = responses_of(clusters.lost_node(), "")
     snapshot = json.loads(responses[SNAPSHOT])

@@ -17,7 +17,7 @@ from tests.support.web.dashboard.scenes.clusters import LONGEST_NAME
 from tests.support.web.dashboard.scenes.sheet import SCENES, WINDOWS, opened, record, resize
 
 pytestmark = [pytest.mark.system, pytest.mark.django_db(transaction=True)]
-CHECKED = ["lost-node", "open-node"]  # the whole cluster, and an open part
+CHECKED = ["lost-node"]
 
 
 @cache
@@ -138,6 +138,7 @@ def test_folded_objects_appear_for_the_keyboard_a_filter_and_a_link() -> None:
         expect(page.locator(".wire.endpoint").first).to_be_attached()
 
 
+@pytest.mark.soak
 def test_pointing_at_a_node_offers_its_action_and_dims_nothing() -> None:
     with showing("lost-node") as page:
         page.locator('#picture [data-inspect="node/worker-2"]').hover()

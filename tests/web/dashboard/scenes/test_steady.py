@@ -9,7 +9,6 @@ from playwright.sync_api import Locator, Route, expect
 
 from tests.support.builders import make_pod
 from tests.support.chromium import chromium
-from tests.support.soak import in_soak
 from tests.support.web.dashboard.demo import working_world
 from tests.support.web.dashboard.geometry import VIEWPORTS, overlapping_panes
 from tests.support.web.dashboard.recorded_site import Responses, responses_of
@@ -67,12 +66,13 @@ def expect_steady_panels(dashboard: Dashboard, *subjects: str) -> None:
         dashboard.expect_places(before)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("viewport", "press"),
     [
         pytest.param(SMALL_LAPTOP, Locator.click, id="mouse"),
-        in_soak(PROJECTOR, Locator.tap, id="touch"),
-        in_soak(VIEWPORTS["desktop"], lambda button: button.press("Enter"), id="keyboard"),
+        pytest.param(PROJECTOR, Locator.tap, id="touch"),
+        pytest.param(VIEWPORTS["desktop"], lambda button: button.press("Enter"), id="keyboard"),
     ],
 )
 def test_nothing_moves_on_the_dashboard(viewport, press):

@@ -13,6 +13,7 @@ from core.models import Cluster, ClusterObject
 from core.simulator.faults import act
 from core.web.dashboard.gallery import STARTS
 from tests.support.markup import compact
+from tests.support.soak import sweep
 from tests.support.web.dashboard.demo import working_world
 from tests.support.world import World
 
@@ -81,7 +82,9 @@ def test_wish_that_cannot_be_is_answered_on_the_form(client: Client) -> None:
 BAD_NAMES = ["a b/c", "", "Lab", "lab_1", "-lab", "lab-", "a.b", "..", "l" * 64, "läb", "lab\n", "%"]
 
 
-@pytest.mark.parametrize("name", [pytest.param(name, id=repr(name[:8])) for name in BAD_NAMES])
+@pytest.mark.parametrize(
+    "name", sweep(BAD_NAMES, checked=["a b/c", "", "..", "l" * 64]), ids=lambda name: repr(name[:8])
+)
 class TestBadName:
     """One rule for the form, the API and the command line; and rows that are older than the rule."""
 

@@ -53,6 +53,7 @@ def test_what_is_not_kept_is_said(world, client):
     assert f"disk contents of {pod['spec']['nodeName']} are not recorded" in page
 
 
+@pytest.mark.soak
 def test_tables_of_then(world, client):
     page = client.get("/clusters/demo/text/", {"at": 59}).content.decode()
     assert "show the cluster at 00:00:59" in page
@@ -60,6 +61,7 @@ def test_tables_of_then(world, client):
     assert 'hx-trigger="every' not in page
 
 
+@pytest.mark.soak
 def test_moment_before_all_that_is_kept(world, client):
     Cluster.objects.filter(pk=world.cluster.pk).update(forgotten=world.cluster.revision)
     answer = client.get("/clusters/demo/snapshot.json", {"at": 0})
@@ -79,6 +81,7 @@ def test_replay_brings_the_picture_of_then_to_now(world, client):
     assert told["batches"][-1]["at"] == new["at"]
 
 
+@pytest.mark.soak
 def test_time_bar_begins_with_all_that_is_kept(world, client):
     told = client.get("/clusters/demo/timeline.json").json()
     assert (told["started"], told["first"]) == (START, START)
