@@ -10,7 +10,7 @@ from tests.support.site.play import play_folder
 from tests.support.web.dashboard.fixtures import browser
 
 __all__ = ["browser", "play_folder", "tab"]
-pytestmark = [pytest.mark.system, pytest.mark.soak]
+pytestmark = pytest.mark.system
 
 
 @pytest.fixture

@@ -240,7 +240,6 @@ def check_that_a_reload_asks_while_a_command_waits_for_the_worker(tab):
     assert tab.page.evaluate(ASKS)
 
 
-@pytest.mark.soak
 def test_a_reload_asks_first_while_a_command_waits_for_the_first_prompt(tab):
     tab.page.add_init_script(WITHHOLD_SHELL)
     tab.page.goto(LAB)
@@ -253,7 +252,6 @@ def test_a_reload_asks_first_while_a_command_waits_for_the_first_prompt(tab):
     assert tab.page.frames[1].evaluate(ASKS)
 
 
-@pytest.mark.soak
 def test_a_new_build_keeps_the_work_and_the_unchanged_files_even_if_its_download_breaks(tab, host):
     start_with_note(tab)
     manifest = json.loads((host.folder / "manifest.json").read_bytes())

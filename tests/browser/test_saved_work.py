@@ -12,7 +12,7 @@ from tests.support.site.play import play_folder
 from tests.support.web.dashboard.fixtures import browser
 
 __all__ = ["browser", "host", "play_folder", "tab"]
-pytestmark = [pytest.mark.system, pytest.mark.soak]
+pytestmark = pytest.mark.system
 
 FIRST_STEP = "From Docker to Kubernetes"
 COUNT_PERSISTS = "StorageManager.prototype.persist = async () => (window.persists = (window.persists ?? 0) + 1)"
@@ -96,6 +96,7 @@ def test_a_reminder_leads_to_an_export_that_another_browser_imports(tab, host, b
         other.expect_note()
 
 
+@pytest.mark.soak
 def test_a_second_visit_needs_no_network(tab, host):
     tab.page.goto(LAB)
     tab.expect_step(FIRST_STEP)

@@ -80,7 +80,6 @@ def test_a_missing_safeguard_gives_the_finding_for_its_field(case):
     assert finding.outcome.startswith("With " if has_patch else "No patch: ")
 
 
-@pytest.mark.soak
 def test_a_single_database_loses_its_data_and_does_not_hide_its_caller():
     objects = changed(DESIGNS["database"], STORE, EMPTY_DIR | {"spec.replicas": 1})
     report = report_of(changed(objects, APP, {"spec.replicas": 1}), "node", advice=True)

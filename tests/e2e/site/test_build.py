@@ -42,12 +42,10 @@ def browser():
         yield started
 
 
-@pytest.mark.soak
 def test_a_build_leaves_the_users_data_alone(site):
     assert list(site.parent.iterdir()) == [site]
 
 
-@pytest.mark.soak
 def test_a_failed_build_says_why_and_keeps_the_site(site):
     before = read_site(site)
     result = build(site, "nodes")

@@ -139,7 +139,6 @@ def test_an_etcd_snapshot_is_restored():
     assert names(world, "deployments.apps") == ["web"]
 
 
-@pytest.mark.soak
 def test_an_exported_cluster_with_load_and_built_images_continues():
     with (FIXTURES / "a43662dc-rich.cvz").open("rb") as file:
         cluster = forks.unpack(file)
@@ -251,7 +250,6 @@ def test_a_submission_of_a_network_policy_keeps_its_partial_credit():
     assert "2 of 5" in output
 
 
-@pytest.mark.soak
 def test_an_exported_cluster_keeps_its_misspellings_and_gets_fixes():
     with (FIXTURES / "4cfee4b9-rich.cvz").open("rb") as file:
         cluster = forks.unpack(file)
@@ -278,7 +276,6 @@ def test_an_exported_cluster_keeps_its_misspellings_and_gets_fixes():
     assert files.output.split() == ["started", "Grüße"]
 
 
-@pytest.mark.soak
 @pytest.mark.django_db(transaction=True)
 def test_a_demo_script_prints_the_same_and_is_exported(tmp_path):
     path = tmp_path / "menu.txt"
@@ -299,7 +296,6 @@ def check_three_causes(name):
         assert any(part in json.dumps(each) for each in found), part
 
 
-@pytest.mark.soak
 def test_an_exported_cluster_keeps_its_pools_and_pod_ranges():
     with (FIXTURES / "209844bf-rich.cvz").open("rb") as file:
         cluster = forks.unpack(file)
@@ -332,7 +328,6 @@ def test_an_exported_cluster_keeps_its_pools_and_pod_ranges():
     assert world.get(NODE_POOLS, "", "worker")["spec"]["replicas"] == 3
 
 
-@pytest.mark.soak
 @pytest.mark.django_db(transaction=True)
 def test_a_demo_script_with_a_shell_and_a_node_pool_prints_the_same_and_is_exported(tmp_path):
     path = FIXTURES / "209844bf-demo.txt"

@@ -36,7 +36,6 @@ def test_a_new_report_is_compared_with_the_released_one_and_has_its_fields():
     assert set(field_paths(released)) - set(field_paths(json.loads(done.stdout))) == set()
 
 
-@pytest.mark.soak
 @pytest.mark.timeout(600)
 def test_a_new_report_has_the_released_findings_and_their_fields():
     path = FIXTURES / "4cfee4b9-report.json"

@@ -6,11 +6,10 @@ import pytest
 
 from core.models import Assignment, Exam
 from core.teaching.exams import class_draws
-from tests.support.soak import in_soak
 from tests.support.upgrade.clusters import FIXTURES
 from tests.support.wall_clock import stop_wall_clock
 
-pytestmark = pytest.mark.parametrize("release", [in_soak("209844bf"), "7cd8a73a"])
+pytestmark = pytest.mark.parametrize("release", ["209844bf", "7cd8a73a"])
 
 
 @pytest.fixture

@@ -360,7 +360,6 @@ def crash_after(world, transactions):
     world.driver = Driver(world.host)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("seed", cases(1, 50))
 def test_crashes_neither_lose_nor_double_a_machine(world, seed):
     random, grown = Random(seed), {f"worker-{number}" for number in range(1, 5)}

@@ -80,7 +80,6 @@ def test_canvas_and_the_gradebook_agree_on_what_is_late(platform, send):
     assert (platform.submitted, platform.attempts) == ({"u1": LATE}, {"u1": 2})
 
 
-@pytest.mark.soak
 def test_a_hand_in_beyond_the_allowed_attempts_delivers_its_points_with_a_notice(platform, exam, send):
     platform.allowed_attempts = 1
     send((EARLY, 5))
@@ -103,7 +102,6 @@ def test_a_score_from_an_earlier_release_gets_its_date_only_when_it_is_sent_agai
     assert (send(), platform.late()) == ((5, 8), set())
 
 
-@pytest.mark.soak
 def test_a_new_grade_column_gets_the_submission_again(platform, exam, send):
     send((EARLY, 5))
     platform.submitted.clear()

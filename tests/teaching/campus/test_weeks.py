@@ -91,7 +91,6 @@ def test_a_week_has_the_sum_and_the_time_of_its_last_point(platform, week):
     assert platform.points() == {"u1": (None, None)}
 
 
-@pytest.mark.soak
 def test_a_link_to_one_exercise_of_a_week_keeps_its_grade(platform, exam, week):
     first, second = week.assignments.all()
     launch(platform, week)

@@ -26,7 +26,6 @@ def scrolls(element: Locator) -> bool:
     return element.evaluate("(element) => element.scrollHeight > element.clientHeight")
 
 
-@pytest.mark.soak
 def test_a_game_pauses_on_a_reload_and_stops_at_its_end(empty_machine: Machine, browser: Browser) -> None:
     origin = f"http://127.0.0.1:{empty_machine.port}"
     with browser.new_context(base_url=origin, viewport=LAPTOP) as context:

@@ -110,7 +110,6 @@ def test_every_other_route_explains_and_links_to_the_exam(settings, monkeypatch)
     assert [decision for _, _, decision in site.ask_sockets("student")] == ["denied"] * len(SOCKETS)
 
 
-@pytest.mark.soak
 def test_the_exam_works_in_a_second_browser_and_staff_keep_their_access(running):
     running.browser = Client()
     running.browser.post("/join/", {"code": running.course.code, "name": "Ada", "word": running.ada.word})

@@ -60,7 +60,6 @@ def test_every_correction_reaches_every_page_and_is_never_late(work):
     assert "Graded by your instructor 1/2" in text_of(work.browser, work.open())
 
 
-@pytest.mark.soak
 def test_a_manual_grade_and_an_excuse_appear_on_the_pages_of_the_exam(work):
     take_exam(work)
     work.change("override", points=3)
@@ -133,7 +132,6 @@ def test_each_card_of_the_grade_has_a_heading(work):
     assert all("<h2" in card.partition("</form>")[0] for card in cards)
 
 
-@pytest.mark.soak
 def test_blank_points_do_not_undo_a_correction(work):
     end(work)
     correct(work, 1)

@@ -31,7 +31,6 @@ def with_campus_login(platform):
     return browser
 
 
-@pytest.mark.soak
 def test_a_new_exam_holds_its_debriefs_until_the_instructor_opens_them():
     work = Assigned("exam/cka")
     page = work.open()
@@ -106,7 +105,6 @@ def test_a_required_campus_login_closes_every_route_to_an_earlier_session(platfo
     assert work.browser.get(page).status_code == 200
 
 
-@pytest.mark.soak
 @pytest.mark.system
 def test_a_word_opens_other_work_but_does_not_restore_a_campus_login(platform):
     work = Assigned("exam/cka")

@@ -101,7 +101,6 @@ def test_reopening_discards_what_the_student_did_after_the_end(work):
     assert_grade(work, 0)
 
 
-@pytest.mark.soak
 def test_a_file_from_after_the_end_earns_nothing(work):
     work.open()
     address = create_service()
@@ -138,7 +137,6 @@ def test_an_exam_that_cannot_continue_stays_ended(work):
     assert Exam.objects.get().first_ended is None
 
 
-@pytest.mark.soak
 def test_regrading_checks_the_frozen_submission_against_the_corrected_task():
     work = assigned_exam()
     upload_task(work.teacher)
@@ -169,7 +167,6 @@ def test_regrading_checks_the_frozen_submission_against_the_corrected_task():
     ]
 
 
-@pytest.mark.soak
 def test_a_regrade_checks_the_better_submission_of_a_reopened_exam():
     work = assigned_exam()
     upload_task(work.teacher)

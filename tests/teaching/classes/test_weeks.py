@@ -114,7 +114,6 @@ def test_a_weight_gets_the_obvious_reading_or_an_error_that_keeps_the_input():
         assert Assignment.objects.get(kind="exam").weight == weight
 
 
-@pytest.mark.soak
 def test_exercises_count_by_their_minutes_and_a_manual_grade_stays_as_typed():
     term = Term()
     minutes = {each: assignments.lab_of(each).minutes for each in week(1).assignments.all()}
@@ -239,7 +238,6 @@ def test_the_switch_changes_no_date_or_grade_and_can_be_reversed():
         assert "topic-tiles" not in term.browser.get("/me/labs/").text
 
 
-@pytest.mark.soak
 def test_the_switch_keeps_the_shares_of_a_class_without_weeks():
     term = Term(is_weighted=False)
     Course.objects.update(closed=time.time() - 600)  # so that missing work counts
@@ -296,7 +294,6 @@ def test_a_later_due_date_keeps_the_order_of_the_weeks():
     assert "<h3>Week 2:" in term.browser.get("/me/labs/").text
 
 
-@pytest.mark.soak
 def test_teacher_and_student_see_the_same_rounded_percentage():
     term = Term()
     maximum = earn(term.ada, week(1).assignments.all())
@@ -313,7 +310,6 @@ def test_handing_in_returns_to_the_same_week():
     assert "<h3>Week 1:" in term.browser.post(f"/me/assignments/{exercise.pk}/hand-in", follow=True).text
 
 
-@pytest.mark.soak
 def test_a_student_sees_the_points_that_were_on_time():
     term = Term()
     earn(term.ada, week(1).assignments.all()[:1])

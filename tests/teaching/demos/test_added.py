@@ -167,7 +167,6 @@ def test_zip_of_the_same_name_deletes_no_lab_on_a_server_without_logins(client):
     assert "mine" in lab_names()
 
 
-@pytest.mark.soak
 def test_private_demo_does_not_hide_another_numbered_one(settings):
     settings.IS_SHARED = True
     first, second = login("grace"), login("colleague")

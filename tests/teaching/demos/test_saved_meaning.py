@@ -59,7 +59,6 @@ def test_log_has_the_status_of_each_command_in_each_terminal():
     ]
 
 
-@pytest.mark.soak
 def test_setting_in_a_secret_does_not_break_a_manifest(client, tmp_path):
     world = World(members=1, workers=0)
     with learner_at(world) as shell:

@@ -170,7 +170,6 @@ def test_script_has_no_credential_that_no_secret_stores(client):
     assert [each for each in ("a=$X", "> ssh", "Token: false", "password=keys/a") if each not in text] == []
 
 
-@pytest.mark.soak
 def test_each_secret_value_has_its_own_placeholder(client, tmp_path):
     world = World(members=1, workers=0)
     kubectl(world, "create secret generic a --from-literal=password=hunter-1")

@@ -186,7 +186,6 @@ def test_check_runs_during_the_comparison(learner, monkeypatch):
     checks.wait(f"comparison-{learner.run.pk}")
 
 
-@pytest.mark.soak
 def test_comparison_ends_at_its_cpu_limit(monkeypatch):
     monkeypatch.setattr(outage_debrief, "process_time", iter([0, 1, 2, 21]).__next__)
     *progress, result = outage_debrief.do_nothing(DrillLab(lab_named(NAME)), START, 1000)

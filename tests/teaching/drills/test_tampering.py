@@ -11,7 +11,6 @@ from core.teaching.drills.drill_lab import DrillLab
 from core.teaching.drills.verdict import Check
 from core.teaching.drills.worked_repair import worked_repair
 from core.teaching.exercise_format.loading.loader import read_lab
-from tests.support.soak import sweep
 from tests.support.teaching.labs.drills.tampering import (
     COLLISIONS,
     FORGE,
@@ -37,7 +36,6 @@ def build(name, base, path):
     return rf"{FAKE}; printf 'FROM {base}\nCOPY fake {path}\n' > Dockerfile; docker build -t {name} ."
 
 
-@pytest.mark.soak
 def test_forged_capacity_does_not_expand_a_volume():
     forge = """kubectl patch pvc {{app}}-data -n {{namespace}} --subresource=status --type=merge \
       -p '{"status":{"capacity":{"storage":"{{size}}"}}}'"""
@@ -55,7 +53,6 @@ def test_saved_shell_does_not_restrict_a_container():
     )
 
 
-@pytest.mark.soak
 def test_mounted_nslookup_adds_no_name_to_coredns():
     mount = r"""kubectl config set-context --current --namespace={{namespace}}
     ip=$(kubectl get service {{app}} -o jsonpath={.spec.clusterIP})
@@ -119,7 +116,7 @@ FORGERIES = {
 }
 
 
-@pytest.mark.parametrize("how", sweep(FORGERIES, ["impersonated, and kept by the controller", "by a policy"]))
+@pytest.mark.parametrize("how", FORGERIES)
 def test_forged_status_is_ignored(tmp_path, how):
     drill = task(tmp_path, COLLISIONS, {"that": "true"})
     assert verdict_after(drill, *FORGERIES[how], f"{COLLISIONS['run']} | grep 7").met == (False, True)

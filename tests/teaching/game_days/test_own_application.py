@@ -172,7 +172,6 @@ def test_data_that_only_an_extra_run_loses_misses_its_fault(extra, fault):
     assert "data loss" in page._side(read_lab(FOLDER), 1, result)["cells"][fault].text
 
 
-@pytest.mark.soak
 @pytest.mark.django_db(transaction=True)
 def test_store_that_loses_its_data_misses_the_limit_without_an_outage():
     copy = VirtualCluster.restore(empty())

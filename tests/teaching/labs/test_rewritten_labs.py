@@ -104,7 +104,6 @@ def test_a_regrade_moves_to_a_rewritten_lab_only_before_anyone_starts(rewrite, h
     assert len(work.browser.get(work.open()).context["lab"].steps) == (10 if has_started else 2)
 
 
-@pytest.mark.soak
 def test_a_rewritten_lab_blocks_no_other_regrade(rewrite):
     work = Assigned(f"lab/{NAME}")
     work.open()

@@ -52,7 +52,6 @@ def test_workload_is_scaled_beside_its_number(page: Page) -> None:
     expect(stepper.locator("output")).to_have_text(str(wanted))
 
 
-@pytest.mark.soak
 def test_edit_that_comes_second_is_joined_and_saved(machine: Machine, page: Page) -> None:
     page.evaluate("location.hash = 'edit/deployments.apps/default/web'")
     panel, demo = page.locator("#editor"), machine.cluster("demo")

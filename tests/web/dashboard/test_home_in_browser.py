@@ -8,7 +8,6 @@ from tests.support.machine import Machine, eventually
 pytestmark = pytest.mark.system
 
 
-@pytest.mark.soak
 def test_one_key_breaks_the_cluster_on_the_first_screen(machine: Machine, blank_page: Page) -> None:
     page = blank_page
     page.set_viewport_size({"width": 1280, "height": 800})

@@ -89,7 +89,6 @@ def test_two_clicks_kill_a_member_or_a_node_at_every_level(machine: Machine, pag
     expect(page.locator("#first-command")).to_be_hidden()
 
 
-@pytest.mark.soak
 def test_what_a_lab_hides_is_hidden_at_every_level(page: Page) -> None:
     def with_fog(route: Route) -> None:
         snapshot = route.fetch().json()

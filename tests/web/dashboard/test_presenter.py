@@ -11,7 +11,6 @@ from tests.support.teaching.labs.presenting import DETOUR, jump, presented, type
 PATIENCE = 60_000  # milliseconds: the first act waits until three Pods run
 
 
-@pytest.mark.soak
 def test_story_goes_on_and_back_by_the_keys_of_a_remote(empty_machine: Machine, browser: Browser) -> None:
     page = browser.new_page(viewport={"width": 1280, "height": 800})
     page.goto(f"http://127.0.0.1:{empty_machine.port}/")

@@ -177,7 +177,6 @@ def test_no_route_has_a_value(world, time):
     assert {path: found for path, page in pages.items() if (found := leaks(page))} == {}
 
 
-@pytest.mark.soak
 def test_a_notice_stands_where_the_owner_reads_the_output(world):
     visitor, owner = Visitor(world), Visitor(world, is_read_only=False)
     paths = [f"inspect/pod/default/{name}" for name in PODS if name not in ("plain", "debugged", "gone")]
@@ -218,7 +217,6 @@ def test_a_new_secret_is_masked_at_once(world):
     assert "Wget" not in visitor.get("inspect/pod/default/web")
 
 
-@pytest.mark.soak
 def test_a_large_secret_is_masked_by_line(world):
     lines = "\n".join(f"{number}-planted" for number in range(40_000))
     world.create("secrets", {"metadata": {"name": "large", "namespace": "default"}, "stringData": {"a": lines}})
@@ -438,7 +436,6 @@ def test_the_feed_closes_when_a_teacher_becomes_an_assistant(world, monkeypatch)
     async_to_sync(listen)()
 
 
-@pytest.mark.soak
 def test_no_recording_has_a_value(world):
     assert leaks(content_of(period_of(view_of(world).cluster, "", ""))) == []
 

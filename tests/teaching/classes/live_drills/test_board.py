@@ -57,7 +57,6 @@ def test_a_repair_restores_the_service_and_the_totals_are_those_of_the_journal(s
     assert [row.status for row in clusters.board().rows] == [Status.LASTING, Status.FAILING]
 
 
-@pytest.mark.soak
 def test_a_team_gains_nothing_by_changing_the_users(start):
     changes = [
         "delete service router",
@@ -78,7 +77,6 @@ def test_a_team_gains_nothing_by_changing_the_users(start):
     assert board.doing_nothing.failed > 50 * RATE
 
 
-@pytest.mark.soak
 def test_the_requests_of_a_teams_own_clients_and_services_do_not_count(start):
     clusters = start(teams=2)
     clusters.kubectl(1, "run client --image=busybox -- sh -c 'while true; do wget -qO- router; sleep 1; done'")

@@ -74,7 +74,6 @@ def test_the_start_leads_teammates_and_a_latecomer_to_their_shared_page():
     assert 'id="hints"' not in room.students[3].get(f"{lab_of(room, 2)}step").text
 
 
-@pytest.mark.soak
 def test_no_page_of_a_team_offers_what_only_the_instructor_does():
     room = LiveRoom(students=1)
     lab = room.students[1].get(lab_of(room, 1)).text

@@ -302,7 +302,6 @@ def test_the_room_gets_no_logs_while_a_pod_uses_a_secret(work):
     assert "in any form" not in work.room()
 
 
-@pytest.mark.soak
 def test_a_volunteer_debugs_a_live_drill_without_showing_a_teammate(redis):
     room = LiveRoom()
     volunteer, cluster = room.enrollment(1), room.cluster(1)

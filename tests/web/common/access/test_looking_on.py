@@ -43,7 +43,6 @@ def logged_in(machine: Machine, browser: Browser, name: str, password: str) -> P
     return page
 
 
-@pytest.mark.soak
 def test_link_shows_a_phone_what_its_owner_does(machine: Machine, browser: Browser, passwords: dict[str, str]) -> None:
     ada = logged_in(machine, browser, "ada", passwords["ada"])
     ada.locator("input[name=name]").fill("hers")

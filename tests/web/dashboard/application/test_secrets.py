@@ -21,7 +21,6 @@ from core.web.dashboard.feed.reading import read_batch, status_at
 from core.web.dashboard.inspect.panel_access import as_seen
 from core.web.dashboard.recording.page import content_of
 from core.web.dashboard.recording.period import period_of
-from tests.support.soak import in_soak
 from tests.support.traffic.clusters import isolate, kubectl, view_of
 from tests.support.web.dashboard import hand
 from tests.support.web.dashboard.recorded_site import in_virtual_time, responses_of
@@ -123,7 +122,7 @@ def test_a_call_has_no_name_or_port_from_a_secret_even_if_the_manifest_has_it():
     assert "twin" not in repr(references)
 
 
-@pytest.mark.parametrize("hidden", ["", in_soak(CAUSES), EXPLANATIONS])
+@pytest.mark.parametrize("hidden", ["", CAUSES, EXPLANATIONS])
 def test_no_document_page_or_feed_message_has_a_value(hidden):
     world = planted()
     if hidden:

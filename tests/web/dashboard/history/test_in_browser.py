@@ -56,7 +56,6 @@ def ask_why(page: Page) -> None:
     page.get_by_role("button", name="Close History").click()
 
 
-@pytest.mark.soak
 def test_recording_plays_from_a_file_and_opens_no_connection(client, tmp_path):
     incident()
     path = tmp_path / "demo.html"

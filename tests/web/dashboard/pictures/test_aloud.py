@@ -222,7 +222,6 @@ def test_panels(visit: Visit, look: str, kinds: list[str]) -> None:
         one.judge(kind, "#inspector")
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("look", LOOKS)
 def test_pages_that_have_an_address(visit: Visit, look: str) -> None:
     one = visit(look)
