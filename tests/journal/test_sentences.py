@@ -11,8 +11,6 @@ from core.journal.events.base import JournalEvent
 from core.journal.sentences import reason, sentence
 from tests.support.journal.sentences import SAID
 
-pytestmark = pytest.mark.quick
-
 
 @pytest.mark.parametrize(("happening", "said"), SAID, ids=lambda value: value if isinstance(value, str) else "")
 def test_it_is_told_in_one_sentence(happening: JournalEvent, said: str) -> None:

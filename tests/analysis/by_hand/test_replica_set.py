@@ -10,7 +10,7 @@ from core.lib.kube.pods import is_ready
 from tests.support.analysis.by_hand import Player
 from tests.support.kubernetes.controllers.stage import pod
 
-pytestmark = [pytest.mark.quick, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture
@@ -104,6 +104,7 @@ def test_deleting_the_last_ready_pod_is_harmful_even_if_it_is_surplus(player):
     )
 
 
+@pytest.mark.quick
 def test_the_role_deletes_only_pods_of_a_replica_set(player):
     player.world.create("pods", pod(labels={}))
     with pytest.raises(BadAction, match="lone does not belong to a ReplicaSet"):

@@ -6,7 +6,7 @@ from core.analysis.incidents.grouping import incidents
 from tests.support.analysis.why.outlook import inject, web_cluster
 from tests.support.traffic.clusters import kubectl, view_of
 
-pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.mark.parametrize("seconds_off", [3, 20])

@@ -8,7 +8,7 @@ from tests.support.analysis.gaps import inject, workload
 from tests.support.web.dashboard.demo import moment_of
 from tests.support.world import World
 
-pytestmark = [pytest.mark.quick, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 
 @pytest.mark.parametrize("kind", ["StatefulSet", "DaemonSet"])

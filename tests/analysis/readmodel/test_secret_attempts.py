@@ -14,7 +14,7 @@ from core.simulator.engine.lifecycle import servers
 from tests.support.terminal.workstation.learner import learner_at
 from tests.support.world import World
 
-pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 VALUE = "madeUp-7731x"
 ENCODED = b64encode(VALUE.encode()).decode()
@@ -97,6 +97,7 @@ def test_the_record_outlasts_the_process_and_follows_a_fork_but_no_file(world):
     assert ENCODED not in content
 
 
+@pytest.mark.quick
 def test_the_record_keeps_the_newest_values_once(world, monkeypatch):
     monkeypatch.setattr(secret_attempts, "VALUES_MAX", 2)
     for text in ("first", "nul\0 and \udcff", "x" * 5000, "x" * 5000):

@@ -22,8 +22,6 @@ from tests.support.analysis.why.leases import lease
 from tests.support.builders import make_node, make_pod
 from tests.support.web.dashboard.scene import scene, stamp
 
-pytestmark = pytest.mark.quick
-
 NAMES = {
     "pod/default/web-0": "pod/default/web-0",
     "pod/web-0": "pod/default/web-0",

@@ -9,8 +9,6 @@ from core.journal.events import Elected, Intervened, Line, RequestAnswered, Wait
 from tests.support.analysis.why.asked import asked
 from tests.support.web.dashboard.scene import member, past, scene
 
-pytestmark = pytest.mark.quick
-
 ALONE = ["etcd-2"]
 LOST = [
     member("etcd-0", state="stopped", hears=[]),

@@ -10,8 +10,6 @@ from tests.support.analysis.why.asked import told
 from tests.support.web.dashboard.demo import moment_of
 from tests.support.world import World
 
-pytestmark = pytest.mark.quick
-
 
 @pytest.mark.django_db
 def test_kube_proxy_without_its_daemonset_names_the_missing_pod():

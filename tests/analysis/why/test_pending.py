@@ -16,8 +16,6 @@ from tests.support.builders import PodBuilder, make_node, make_pod
 from tests.support.volumes import claiming, make_claim, make_class, make_volume
 from tests.support.web.dashboard.scene import NOW, past, scene, stamp
 
-pytestmark = pytest.mark.quick
-
 POD = "pod/default/web"
 
 

@@ -17,8 +17,6 @@ from tests.support.builders import make_node, make_pod
 from tests.support.volumes import claiming, make_claim
 from tests.support.web.dashboard.scene import NOW, past, scene, stamp
 
-pytestmark = pytest.mark.quick
-
 POD = "pod/default/web"
 
 

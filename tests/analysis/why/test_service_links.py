@@ -10,7 +10,7 @@ from tests.support.analysis.incidents.manifests import service, workload
 from tests.support.analysis.why.lookups import text_of
 from tests.support.traffic.clusters import view_of
 
-pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 SERVICE = service("redis", ports="{port: 6379}")
 PHRASES = "The kubelet sets REDIS_PORT to a URL", "uses it as a port number", "or turn these variables off with"

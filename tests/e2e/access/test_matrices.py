@@ -17,7 +17,7 @@ from tests.support.web.dashboard.geometry import overlapping_panes
 from tests.support.web.dashboard.menus import choose_level, revealed
 from tests.support.web.dashboard.recorded_site import Feed, in_virtual_time, recorded_site, responses_of
 
-pytestmark = [pytest.mark.quick, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 POLICY = "object/networkpolicies.networking.k8s.io/default/deny-all"
 HIGHLIGHT = """async (subject) => {

@@ -22,7 +22,7 @@ from tests.support.readers.states import paused
 from tests.support.web.dashboard.hand import kubectl
 from tests.support.world import World
 
-pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 SLICES = "endpointslices.discovery.k8s.io"
 

@@ -19,7 +19,7 @@ from tests.support.builders import make_pod, make_service
 from tests.support.traffic.clusters import LONG_NAME, blocked_database
 from tests.support.web.dashboard.recorded_site import in_virtual_time, responses_of
 
-pytestmark = [pytest.mark.quick, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 
 def test_edges_name_the_ingress_and_the_policy_and_agree_with_the_counts() -> None:

@@ -15,7 +15,7 @@ from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.parsing.problems import BadLab
 from tests.support.upgrade.clusters import FIXTURES
 
-pytestmark = [pytest.mark.quick, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 OWN_SELECTOR = """
 apiVersion: batch/v1

@@ -19,14 +19,14 @@ from core.teaching.demos.script import read_script
 from core.teaching.parsing.problems import BadLab
 from tests.support.world import World
 
-pytestmark = pytest.mark.quick
 
-
+@pytest.mark.quick
 def test_the_packages_have_the_current_number():
     assert tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["version"] == CURRENT_RELEASE
     assert json.loads((ROOT / "package.json").read_text())["version"] == CURRENT_RELEASE
 
 
+@pytest.mark.quick
 def test_the_last_row_has_the_formats_that_the_code_writes():
     row = RELEASES[-1]
     assert row.migration == max(int(path.name[:4]) for path in (ROOT / "core/migrations").glob("0*.py"))
@@ -51,6 +51,7 @@ def test_the_pages_show_the_release(client):
 
 
 @pytest.mark.parametrize("release", [each for each in RELEASES if each.name in NUMBERS], ids=NUMBERS)
+@pytest.mark.quick
 def test_the_notes_have_the_news_and_at_most_ten_actions(release):
     notes = (ROOT / "CHANGELOG.md").read_text().split(f"\n## {release.name}\n")[1].split("\n## ")[0]
     assert re.findall(r"^### (.+)", notes, re.MULTILINE) == ["What's new", "Action required"]

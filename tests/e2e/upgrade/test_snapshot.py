@@ -4,7 +4,7 @@ import pytest
 
 from tests.support.web.dashboard.demo import working_world
 
-pytestmark = [pytest.mark.quick, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 
 def test_scripts_get_the_details_and_the_page_does_not(client):

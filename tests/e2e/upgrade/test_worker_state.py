@@ -10,7 +10,7 @@ import pytest
 from core.models import Cluster, JournalEntry, RoleState
 from tests.support.upgrade.clusters import FIXTURES
 
-pytestmark = [pytest.mark.quick, pytest.mark.usefixtures("migrated_database")]
+pytestmark = pytest.mark.usefixtures("migrated_database")
 
 
 def stored(release: str, query: str) -> list[tuple]:

@@ -12,7 +12,7 @@ from core.models.limits import GUEST
 from tests.support.analysis.incidents.readers import why
 from tests.support.kubernetes.autoscaling import Autoscaled, pod_spec
 
-pytestmark = [pytest.mark.quick, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 BY_ZONE = {"labelSelector": {"matchLabels": {"app": "web"}}, "topologyKey": ZONE}
 
 
@@ -31,6 +31,7 @@ def test_pods_that_are_stuck_terminating_do_not_keep_a_failed_node():
     assert [node["metadata"]["name"] for node in world.all("nodes")] == ["worker-2", "worker-3"]
 
 
+@pytest.mark.quick
 def test_an_old_system_pod_keeps_no_node_even_with_local_storage():
     world = Autoscaled(2, blocking_system_pod_distruption_timeout="30s")
     world.deploy(2, "1", namespace="kube-system", volumes=[{"name": "tmp", "emptyDir": {}}])

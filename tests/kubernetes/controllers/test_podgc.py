@@ -8,7 +8,7 @@ from tests.support.gaps.cases import CONTROL_PLANE, MANIFEST
 from tests.support.linux.programs.node.shell import on_node
 from tests.support.world import World
 
-pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture

@@ -6,8 +6,6 @@ from core.kubernetes.etcd.quorum_state import sizes
 from core.kubernetes.etcd.raft import Log, Progress, ProgressState, Run, needed, quorum
 from core.kubernetes.etcd.raft.quorum import Voter, VoteResult, can_elect
 
-pytestmark = pytest.mark.quick
-
 
 @pytest.mark.parametrize(("members", "majority"), [(1, 1), (2, 2), (3, 2), (4, 3), (5, 3), (6, 4), (7, 4)])
 def test_a_majority_is_more_than_half(members: int, majority: int) -> None:

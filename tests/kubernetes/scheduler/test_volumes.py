@@ -11,8 +11,6 @@ from tests.support.builders import make_node, make_pod
 from tests.support.kubernetes.scheduler.cluster import Cluster
 from tests.support.world import World
 
-pytestmark = pytest.mark.quick
-
 CLAIMS = "persistentvolumeclaims"
 
 

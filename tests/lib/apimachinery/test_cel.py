@@ -5,8 +5,6 @@ import pytest
 from core.lib.apimachinery import cel, steps
 from core.lib.kube.requests import User
 
-pytestmark = pytest.mark.quick
-
 OBJECT = {"i": 5, "s": "Hello World", "l": [3, 1, 2], "m": {"b": "B", "a": "A"}}
 
 

@@ -8,8 +8,6 @@ from core.lib.apimachinery.defaults import DEFAULTERS, apply_defaults
 from core.lib.kube.objects import Obj, clone
 from core.lib.kube.resources import REGISTRY
 
-pytestmark = pytest.mark.quick
-
 
 def defaulted(name: str, obj: Obj) -> Obj:
     result = clone(obj)

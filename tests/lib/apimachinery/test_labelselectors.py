@@ -7,8 +7,6 @@ from hypothesis import strategies as st
 from core.lib.apimachinery.labelselectors import label_selector
 from core.lib.kube.errors import BadRequest
 
-pytestmark = pytest.mark.quick
-
 SETS = {
     "web": {"app": "web", "tier": "front", "size": "10"},
     "db": {"app": "db", "size": "9"},

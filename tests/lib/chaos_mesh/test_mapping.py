@@ -17,8 +17,6 @@ from core.lib.chaos_mesh.warnings import warnings_for
 from core.simulator.faults.experiments.parsing import InvalidExperiment, parse
 from tests.support.lib.chaos_mesh.objects import delay, experiment, network, pods_of, schedule, stress
 
-pytestmark = pytest.mark.quick
-
 NODES = [{"metadata": {"name": f"n{number}", "labels": {"zone": zone}}} for number, zone in enumerate("ab")]
 PODS = [
     {
@@ -72,6 +70,7 @@ def test_modes(mode, value, counts):
     assert {len(selected(delay(mode=mode, value=value), seed)) for seed in range(20)} == counts
 
 
+@pytest.mark.quick
 def test_the_first_container_is_the_default():
     for spec, name in (({}, "main"), ({"containerNames": ["proxy"]}, "proxy"), ({"containerName": "proxy"}, "proxy")):
         assert {each.container for each in selected(experiment("StressChaos", **spec))} == {name}

@@ -11,8 +11,6 @@ import yaml
 
 from core.lib.confidential import MASK, ConfidentialValues, Value, values_in_entry, values_in_object, values_in_text
 
-pytestmark = pytest.mark.quick
-
 
 def base64(text):
     return b64encode(text.encode()).decode()

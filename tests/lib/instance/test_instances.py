@@ -11,8 +11,6 @@ from cluster_viz import standalone
 from core.lib.instance import instances
 from core.lib.instance.environment import DATABASE
 
-pytestmark = pytest.mark.quick
-
 Start = Callable[..., Path]
 
 
@@ -186,6 +184,7 @@ def test_up_takes_the_data_option_but_not_the_ports_of_the_last_start(start: Sta
     assert joined("up", "--data", str(folder)) == {instances.DATA: str(folder)}
 
 
+@pytest.mark.quick
 def test_data_without_a_folder_is_one_sentence(start: Start):
     assert "--data requires" in refused("status", "demo", "--data")
     assert "--data requires" in refused("up", "--data", "--no-demo")

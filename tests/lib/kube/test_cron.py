@@ -7,8 +7,6 @@ from hypothesis import strategies as st
 from core.lib.kube.cron import parse_schedule, time_zone
 from core.lib.kube.times import parse_timestamp, timestamp
 
-pytestmark = pytest.mark.quick
-
 NOW = "2026-01-01T00:00:00Z"  # a Thursday
 
 

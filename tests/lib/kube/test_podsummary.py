@@ -10,8 +10,6 @@ from core.lib.kube.podsummary import summary
 from core.web.dashboard.feed.compact import compact
 from tests.support.lib.kube.pods import pod, state, up
 
-pytestmark = pytest.mark.quick
-
 DELETED = {"deletionTimestamp": "2026-01-01T00:00:00Z"}
 GATED = {"type": "PodScheduled", "status": "False", "reason": "SchedulingGated"}
 READY, INITIALIZED = {"type": "Ready", "status": "True"}, {"type": "Initialized", "status": "True"}

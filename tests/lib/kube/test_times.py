@@ -10,8 +10,6 @@ from core.lib.apimachinery.structural.stringformats import CHECKS
 from core.lib.kube.go.duration import parse_duration
 from core.lib.kube.times import FIRST, LAST, is_timestamp, micro_timestamp, parse_date_time, parse_timestamp, timestamp
 
-pytestmark = pytest.mark.quick
-
 EPOCH = datetime.datetime(1970, 1, 1, tzinfo=datetime.UTC)
 BEYOND = [
     2**63 - 1,

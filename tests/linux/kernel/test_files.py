@@ -13,8 +13,6 @@ from core.linux.kernel.overlay import TOO_DEEP, TOO_MANY_FILES, TOO_MUCH_CONTENT
 from core.linux.kernel.spec import Mount, Spec
 from tests.support.linux.kernel.node import Node
 
-pytestmark = pytest.mark.quick
-
 BASE = {"/etc/a": Inode(FILE, "base"), "/etc/conf/x": Inode(FILE, "x"), "/tmp": Inode(DIRECTORY, mode=0o1777)}
 
 

@@ -12,7 +12,7 @@ from core.simulator.engine.nodes.topology import ClusterTopology
 from tests.support.builders import make_service
 from tests.support.world import World, played_once
 
-pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def deployment(name, replicas):

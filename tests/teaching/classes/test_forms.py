@@ -7,7 +7,7 @@ from core.models import AssignmentWork, Course
 from core.teaching.classes.enrollment import roster
 from core.teaching.exercise_format.loading.registry import lab_named
 
-pytestmark = [pytest.mark.quick, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture

@@ -8,7 +8,7 @@ from core.models import Cluster
 from core.simulator.engine.creation import clusters
 from core.web.dashboard import gallery
 
-pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.mark.parametrize(

@@ -22,7 +22,7 @@ from tests.support.terminal.workstation.sockets import run_as
 
 __all__ = ["four_tasks"]
 
-pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 run = async_to_sync(run_as)
 
@@ -63,6 +63,7 @@ def test_a_task_moves_changed_files_to_a_backup(client, restart):
     assert f"~/backup-1{ANSWER}" in page
 
 
+@pytest.mark.quick
 def test_the_files_of_a_class_exam_belong_to_its_student(four_tasks, settings):
     settings.IS_SHARED = True
     work = Assigned("exam/cka")

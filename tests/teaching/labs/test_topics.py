@@ -25,8 +25,6 @@ from core.teaching.topics.topics import (
 from tests.support.teaching.labs.catalog import REFERENCE
 from tests.support.teaching.labs.prerequisites import shown_by, used_by
 
-pytestmark = pytest.mark.quick
-
 ITEMS = [item for topic in topics() for item in topic.items]
 POSITIONS = {item.name: position for position, item in enumerate(ITEMS)}
 CORE = {name for topic in topics() for name in topic.core}

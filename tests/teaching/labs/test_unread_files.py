@@ -10,7 +10,7 @@ from tests.support.teaching.classroom.staff import login, shared, upload
 
 __all__ = ["shared"]
 
-pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 LAB = next(iter(SOUND)).partition("/")[0]
 READ = f"{LAB}/image.cart.toml"

@@ -14,8 +14,6 @@ from core.teaching.upgrade.script_conversion import convert_script
 from tests.support.teaching.labs.small_lessons import played, shown, task, write_steps
 from tests.support.teaching.labs.solved_lab import CARD, write_lab
 
-pytestmark = pytest.mark.quick
-
 STEP = "---\nkind: explain\ntitle: Read\n{}---\nText.\n"
 SETTINGS = "objects.configmaps.exists(c, c.metadata.name == 'settings')"
 POOLS = """autoscale: "1:4"
@@ -169,6 +167,7 @@ def test_map_in_parentheses_is_converted_in_a_script_too():
     assert convert_exercise("own", files)["solution.txt"] == b"> let names = dyn(objects) .map(name, name)"
 
 
+@pytest.mark.quick
 def test_lesson_without_steps_cannot_be_converted():
     with pytest.raises(ValueError, match=r"lesson\.md:1"):
         convert_exercise("own", {"lab.yaml": CARD.encode(), "lesson.md": b"Only text"})

@@ -11,8 +11,6 @@ from core.terminal.kits.kit import kit_from_zip, read_kit
 from core.terminal.kits.versions import satisfies
 from tests.support.terminal.kits.course import COURSE, RAW, REMOTE, kit_of, zipped
 
-pytestmark = pytest.mark.quick
-
 
 @pytest.mark.parametrize(
     ("files", "prefix"),

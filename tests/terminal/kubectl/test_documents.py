@@ -9,8 +9,6 @@ from core.terminal.kubectl.manifest.documents import NOT_AN_OBJECT, NOTHING, TEX
 from core.terminal.kubectl.manifest.positions import positions_of
 from core.terminal.kubectl.manifest.serialization import as_yaml
 
-pytestmark = pytest.mark.quick
-
 POD = """\
 apiVersion: v1
 kind: Pod

@@ -18,8 +18,6 @@ from core.web.dashboard.feed.lineage import Lineage
 from core.web.dashboard.feed.telling import entry_fields, journal_of
 from tests.support.journal.examples import EXAMPLES
 
-pytestmark = pytest.mark.quick
-
 
 def change(resource: str, obj: Obj, revision: int, kind: Any = "MODIFIED") -> Event:
     key = Key(obj["metadata"]["namespace"], obj["metadata"]["name"])

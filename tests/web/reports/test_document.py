@@ -34,8 +34,6 @@ from tests.support.web.reports.samples import (
     WITH_FINDINGS,
 )
 
-pytestmark = pytest.mark.quick
-
 
 def texts_of(page):
     return {unescape(text).strip() for text in re.split("<[^>]*>", page)}
@@ -98,6 +96,7 @@ def test_a_report_without_findings_names_its_gaps(changes, gap):
     assert presentation.conditions(replace(sound, **changes)).endswith(gap)
 
 
+@pytest.mark.quick
 def test_a_comparison_lists_the_findings_that_are_gone_or_new():
     later = replace(THREE_REPLICAS, findings=(replace(SINGLE, line=9), replace(SINGLE, weakness="a", text="No hook.")))
     assert presentation.changed_findings(WITH_FINDINGS, later) == [

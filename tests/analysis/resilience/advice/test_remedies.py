@@ -5,8 +5,6 @@ import pytest
 from core.analysis.resilience.findings.weaknesses import WEAKNESSES
 from tests.support.analysis.resilience.advice.examples import all_candidates, budget, named_web, web
 
-pytestmark = pytest.mark.quick
-
 CLAIM = {"volumes": [{"name": "v", "persistentVolumeClaim": {"claimName": "web"}}]}
 EMPTY_DIR = {"volumes": [{"name": "v", "emptyDir": {}}]}
 STORES = ("postgres:16", "bitnami/redis", "host:5000/acme/orders-db:1", "mariadb", "quay.io/minio/minio", "registry:2")

@@ -11,8 +11,6 @@ from tests.support.analysis.why.notices import noticed
 from tests.support.analysis.why.quotations import is_quoted
 from tests.support.web.dashboard.scene import scene
 
-pytestmark = pytest.mark.quick
-
 CLAIM = "{name: v, persistentVolumeClaim: {claimName: data}}"
 SETTINGS = "{name: v, configMap: {name: settings}}"
 TEMPLATE = "volumeClaimTemplates: [{metadata: {name: v}, spec: {}}]"

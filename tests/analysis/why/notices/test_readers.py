@@ -18,7 +18,7 @@ from core.web.dashboard.recording.redacted_view import redacted_view
 from tests.support.analysis.why.lookups import cluster, deployment, env, policy, registry_secret, staged
 from tests.support.traffic.clusters import view_of
 
-pytestmark = [pytest.mark.quick, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 
 PRIVATE = deployment("app", "registry.acme.io:5000/app:1", {"imagePullSecrets": [{"name": "regcred"}]})
 UNMOUNTED = deployment("other", "nginx", {"volumes": [{"name": "v", "emptyDir": {}}]})

@@ -8,8 +8,6 @@ from core.simulator.engine.history import retention
 from tests.support.kubernetes.apiserver.objects import pod
 from tests.support.world import World
 
-pytestmark = pytest.mark.quick
-
 NODE, OTHER = node_user("a"), node_user("b")
 BINDING = ("clusterrolebindings.rbac.authorization.k8s.io", "", "system:node")
 ALL_NODES = {"subjects": [{"kind": "Group", "apiGroup": "rbac.authorization.k8s.io", "name": "system:nodes"}]}

@@ -20,8 +20,6 @@ from tests.support.kubernetes.apiserver.customresources.schemas import (
 )
 from tests.support.kubernetes.apiserver.customresources.widgets import definition, version
 
-pytestmark = pytest.mark.quick
-
 ROW = REGISTRY[CRDS]
 SPEC = "spec.validation.openAPIV3Schema.properties[spec]"
 

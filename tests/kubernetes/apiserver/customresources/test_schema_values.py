@@ -23,8 +23,6 @@ from tests.support.kubernetes.apiserver.customresources.schemas import (
 )
 from tests.support.kubernetes.apiserver.customresources.widgets import definition, version, widget
 
-pytestmark = pytest.mark.quick
-
 PORTS = map_list(fields(name=STRING, note=STRING | {"maxLength": 2}) | {"required": ["name"]}, "name")
 
 

@@ -5,8 +5,6 @@ import pytest
 from core.lib.kube.requests import ADMIN, DRY_RUN, Request
 from tests.support.kubernetes.apiserver.customresources.widgets import WIDGETS, definition, widget
 
-pytestmark = pytest.mark.quick
-
 RBAC = "rbac.authorization.k8s.io"
 OPERATOR, SCRIPT = "acme/operator:1", "bitnami/kubectl"
 

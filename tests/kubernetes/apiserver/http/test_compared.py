@@ -6,8 +6,6 @@ import pytest
 
 from tests.support.kubernetes.apiserver.http.client import Client
 
-pytestmark = pytest.mark.quick
-
 NAMESPACE = "/api/v1/namespaces/default"
 META = {"metadata": {"name": "a"}}
 TEMPLATE = {"spec": {"restartPolicy": "Never", "containers": [{"name": "c", "image": "busybox"}]}}

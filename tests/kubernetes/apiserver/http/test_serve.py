@@ -23,8 +23,6 @@ from core.kubernetes.apiserver.http.serve import (
     is_ours,
 )
 
-pytestmark = pytest.mark.quick
-
 
 class Line(asyncio.Transport):
     """The other end of a connection."""

@@ -1,10 +1,6 @@
 """Kinds that are another view of what is stored: Events of events.k8s.io, autoscalers of autoscaling/v1."""
 
-import pytest
-
 from tests.support.kubernetes.apiserver.http.client import Client
-
-pytestmark = pytest.mark.quick
 
 V1 = "/apis/autoscaling/v1/namespaces/default/horizontalpodautoscalers"
 V2 = "/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers"

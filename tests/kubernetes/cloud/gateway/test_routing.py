@@ -12,8 +12,6 @@ from core.linux.network.objects import ListedObjects
 from core.linux.programs.http import Request
 from tests.support.kubernetes.cloud.gateway.builders import ADDRESS, gateway, grant, listener, path, route, rule
 
-pytestmark = pytest.mark.quick
-
 NOW = "2026-01-01T00:00:00Z"
 SERVICES = [
     {"metadata": {"namespace": namespace, "name": name}, "spec": {"ports": [{"port": 80}]}}

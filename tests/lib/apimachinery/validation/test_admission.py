@@ -2,13 +2,9 @@
 
 from typing import Any
 
-import pytest
-
 from core.lib.apimachinery import formats
 from core.lib.kube.objects import Obj
 from tests.support.lib.apimachinery.validation.table import GONE, Table, cases, changed, created
-
-pytestmark = pytest.mark.quick
 
 HOOKS: Obj = {
     "metadata": {"name": "w"},

@@ -2,13 +2,9 @@
 
 from typing import Any
 
-import pytest
-
 from core.lib.apimachinery import formats
 from core.lib.kube.objects import Obj
 from tests.support.lib.apimachinery.validation.table import GONE, Table, cases, changed, created, updated
-
-pytestmark = pytest.mark.quick
 
 PORTS = "must be between 1 and 65535, inclusive"
 SERVICE: Obj = {"metadata": {"name": "s"}, "spec": {"ports": [{"port": 80}], "selector": {"a": "b"}}}

@@ -1,11 +1,7 @@
 """The CA that Pods get also verifies the API server at the address of its node."""
 
-import pytest
-
 from tests.support.linux.programs.node.shell import on_node, on_workstation
 from tests.support.world import World
-
-pytestmark = pytest.mark.quick
 
 
 def test_curl_verifies_the_api_server_with_a_ca_that_went_through_a_terminal(db):

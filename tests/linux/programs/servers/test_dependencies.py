@@ -5,8 +5,6 @@ import pytest
 from tests.support.linux.kernel.node import Node
 from tests.support.linux.programs.servers.client import get, status
 
-pytestmark = pytest.mark.quick
-
 ACCOUNTS = {"MYSQL_ROOT_PASSWORD": "secret", "MYSQL_USER": "blog", "MYSQL_PASSWORD": "word"}
 DATABASE = {"MYSQL_DATABASE": "wordpress"}
 LOGIN = {"USER": "blog", "PASSWORD": "word"}

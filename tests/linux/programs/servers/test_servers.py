@@ -7,8 +7,6 @@ from core.linux.kernel.errors import Signal
 from tests.support.linux.kernel.node import Node, run
 from tests.support.linux.programs.servers.client import exchange, get, ports, signal, status
 
-pytestmark = pytest.mark.quick
-
 SITE, AGNHOST = "/etc/nginx/conf.d/default.conf", "registry.k8s.io/e2e-test-images/agnhost:2.53"
 PODINFO, PASSWORD = "ghcr.io/stefanprodan/podinfo:6.14.1", {"POSTGRES_PASSWORD": "p"}
 

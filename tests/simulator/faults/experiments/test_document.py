@@ -9,8 +9,6 @@ from core.simulator.faults.experiments.parsing import KEYWORDS, MODIFIERS, UNDO_
 from core.simulator.faults.experiments.selectors import SELECTORS
 from tests.support.machine import ROOT
 
-pytestmark = pytest.mark.quick
-
 DOCS = ROOT / "docs"
 TEXT = "".join((DOCS / page).read_text() for page in ("faults.md", "reference/faults.md", "reference/scripts.md"))
 

@@ -8,7 +8,7 @@ from core.teaching.classes.live_drills import teams
 from tests.support.teaching.classroom.live_challenge import ChallengeRoom
 from tests.support.teaching.labs.challenge_games import ALL_ROLES
 
-pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def started(students, team_size):

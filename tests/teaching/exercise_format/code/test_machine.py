@@ -9,8 +9,6 @@ from core.teaching.exercise_format.code.budget import Budget, Stopped
 from core.teaching.exercise_format.code.interpreter import Interpreter, read
 from tests.support.teaching.labs.code.programs import printed
 
-pytestmark = pytest.mark.quick
-
 SAME = {
     "reckoning": "print(1 + 2 * 3, 7 // 2, -7 // 2, 7 % 3, -7 % 3, 7 / 2, -(3), 2.5 * 2)",
     "texts": "print('a' + 'b' * 3, 'web-3'.split('-'), 'a,b'.rpartition(','), '-'.join(['a', 'b']), 'É'.lower())",
@@ -122,6 +120,7 @@ def test_what_is_wrong_is_said_with_its_line(program: str, says: str) -> None:
     assert says in str(caught.value)
 
 
+@pytest.mark.quick
 def test_program_remembers_what_stands_at_its_top() -> None:
     machine = Interpreter(
         read("seen = []\ndef see(x):\n    seen.append(x)\n    return len(seen)"), Budget(1000), lambda *_: None

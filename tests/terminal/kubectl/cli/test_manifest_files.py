@@ -5,7 +5,7 @@ import pytest
 from tests.support.terminal.kubectl.virtual import run_kubectl
 from tests.support.world import World
 
-pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
+pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def config_map(name: str, size: int = 1) -> bytes:

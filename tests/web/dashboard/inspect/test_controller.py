@@ -14,8 +14,6 @@ from core.web.dashboard.inspect.failing import Failure
 from core.web.dashboard.inspect.silence import FailurePoint, Unavailability
 from tests.support.web.dashboard.scene import NOW, past, scene
 
-pytestmark = pytest.mark.quick
-
 STOPPED = Unavailability(FailurePoint.PROCESS, "the controller manager", "stopped", 60)
 FAILURE = Failure("controller-manager", "", "replicaset", "", 0, "KeyError", 7, 95, 33)
 
