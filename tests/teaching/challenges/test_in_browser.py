@@ -104,7 +104,6 @@ def test_a_second_click_opens_no_second_game(empty_machine: Machine, browser: Br
     assert len(empty_machine.control("GET")["clusters"]) == before + 1
 
 
-@pytest.mark.soak
 def test_a_reset_from_the_menu_on_a_phone_offers_another_game(
     empty_machine: Machine,
     browser: Browser,

@@ -72,7 +72,6 @@ def test_the_panel_reveals_nothing_that_is_still_to_come(game):
     assert "> 0 in the same scenario" in panel
 
 
-@pytest.mark.soak
 def test_the_chaos_panel_and_the_feed_reveal_nothing_that_is_still_to_come(game, client):
     game.start()
     game.run(10)

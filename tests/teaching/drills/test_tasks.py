@@ -68,7 +68,9 @@ def test_partial_credit_reaches_the_submission_and_ends_with_the_debrief(learner
     assert "&lt;b&gt;mine" in column
     assert ".operand" not in column + str(learner.run.steps)
     assert "uses the same number" not in column
-    assert "uses the same number" in learner.do("debrief")
+    debrief = learner.do("debrief")
+    assert "uses the same number" in debrief
+    assert '<details id="debrief-ticket" open>' in debrief, "the goals of a task need its specification"
     document = learner.client.get(f"{learner.url}post-mortem.md").text
     assert "Points: 3 of 4" in document
     assert "[x] **The Service serves the Pods on port" in document

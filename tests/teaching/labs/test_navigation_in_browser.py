@@ -119,7 +119,6 @@ def test_title_steps_and_back_stay_in_sight(browser: Browser, empty_machine: Mac
         expect(page.locator("#lab article")).to_have_attribute("data-place", "2")
 
 
-@pytest.mark.soak
 def test_a_command_goes_into_the_terminal_without_running(browser: Browser, empty_machine: Machine) -> None:
     with lab_page(browser, empty_machine) as page:
         screen, commands = page.locator("#shell .xterm-rows"), page.locator("#lab-commands")
@@ -127,9 +126,10 @@ def test_a_command_goes_into_the_terminal_without_running(browser: Browser, empt
         expect(screen).to_contain_text("$", timeout=60_000)
         page.keyboard.type("echo $((6 * 7))\n")
         expect(screen).to_contain_text("42")
+        page.keyboard.type("unfinished ")
+        expect(screen).to_contain_text("unfinished")
         go_on(page)
         expect(page.locator("#step-number")).to_contain_text("2 of")
-        page.locator("#shell textarea").press_sequentially("unfinished ")
         page.get_by_role("button", name="Your commands").click()
         entered = commands.get_by_role("button", name="echo $((6 * 7))")
         expect(entered).to_be_visible()
@@ -138,6 +138,7 @@ def test_a_command_goes_into_the_terminal_without_running(browser: Browser, empt
         expect(commands).to_be_hidden()
         page.keyboard.type("0\n")
         expect(screen).to_contain_text("420")
+        expect(screen).not_to_contain_text("unfinished")
 
 
 @pytest.mark.soak

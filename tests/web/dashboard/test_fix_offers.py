@@ -156,7 +156,6 @@ def test_refreshes_of_a_panel_share_the_decision_until_an_object_changes(monkeyp
     assert asked == [CLAIM, CLAIM]
 
 
-@pytest.mark.soak
 def test_why_prints_the_fix_of_a_call_and_of_its_notice_once():
     world = blocked_call()
     assert [each["subject"] for each in get(world).json()["notices"]] == [f"object/{POLICIES}/default/web"]
