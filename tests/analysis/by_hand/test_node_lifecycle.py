@@ -112,7 +112,6 @@ def test_a_cordoned_node_needs_its_taint(player):
     assert player.hand_back("nodes") == []
 
 
-@pytest.mark.soak
 def test_a_taint_on_a_healthy_node_evicts_its_pods_when_predicted(player):
     shown = player.preview(EVICTING)
     assert shown.outlook is Outlook.HARMFUL

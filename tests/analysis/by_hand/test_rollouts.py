@@ -12,7 +12,6 @@ pytestmark = pytest.mark.django_db
 ROLE = ManualRole.REPLICA_SET
 
 
-@pytest.mark.soak
 def test_the_work_alone_finishes_a_rolling_update():
     player = Player(ROLE)
     set_image(player.world, WEB)

@@ -37,7 +37,6 @@ def test_why_leads_from_a_workload_to_the_lost_lease():
     assert "leases.example.com" in text
 
 
-@pytest.mark.soak
 def test_the_incident_says_what_is_undone_without_the_lease():
     block_leases(world := varied_world())
     delete_pod(world, "web")
@@ -47,7 +46,6 @@ def test_the_incident_says_what_is_undone_without_the_lease():
     assert any("Deployment web wants 2 Pods and has 1" in text for text in undone)
 
 
-@pytest.mark.soak
 def test_the_feed_and_the_past_name_the_lost_lease_until_it_is_acquired():
     world = varied_world()
     server, start = world.host.server, world.now

@@ -69,7 +69,6 @@ def test_a_failure_of_the_shop_is_one_incident(failure, cause):
     assert [str(each)[: len(cause)] for each in causes(world)] == [cause]
 
 
-@pytest.mark.soak
 def test_objects_without_traffic_are_separate_incidents():
     world = World(members=1)
     for line in ("create deployment web --image=nginx", "create namespace held"):
@@ -119,7 +118,6 @@ def test_many_workloads_with_one_cause_are_one_incident():
     assert (len(incident.problems), incident.cause.name) == (151, "scheduler")
 
 
-@pytest.mark.soak
 def test_a_failure_without_a_change_is_not_blamed_on_the_latest_one():
     world = web_cluster()
     pod = make_pod("tired").image("busybox:1.37")
@@ -150,7 +148,6 @@ def test_a_new_kubeadm_cluster_has_no_problem():
     assert why(world) == "nothing is waiting or failing\n"
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("name", [in_soak("storefront"), "redis"])
 def test_an_ordinary_rollout_is_never_an_incident(name):
     set_env(world := shop(), name, COLOR="blue")
@@ -199,7 +196,6 @@ def test_an_edited_file_is_a_cause(node, path, edit):
     assert causes(world) == [f"file File {node}:{path}"]
 
 
-@pytest.mark.soak
 def test_a_webhook_that_blocks_all_writes_is_named():
     scale(world := web_cluster(), "web", 1)
     world.run(40)
@@ -234,7 +230,6 @@ def test_the_cause_stays_while_the_shop_recovers_from_its_undo():
     assert [incident["cause"]["time"] for incident in agreed_incidents(world)] == [time]
 
 
-@pytest.mark.soak
 def test_history_opens_at_the_cause_and_a_recording_has_the_same_problems():
     (world := web_cluster()).run(40)
     kubectl(world, "set selector service web app=wbe")
@@ -254,7 +249,6 @@ def test_a_cause_is_named_at_the_instant_of_the_change():
     assert [each.cause.kind for each in incidents(ClusterView.at(view_of(world).cluster, time))] == ["Deployment"]
 
 
-@pytest.mark.soak
 def test_blocked_requests_suggest_the_policy_and_the_labels_that_it_selects():
     failures.blocked(world := shop())
     [incident] = agreed_incidents(world)

@@ -28,7 +28,6 @@ def test_a_rejected_replacement_of_one_pod_is_an_incident(kind):
     assert causes(world) == []
 
 
-@pytest.mark.soak
 def test_a_job_whose_pods_are_rejected_is_an_incident():
     kubectl(world := web_cluster(), "create cronjob report --image=busybox --schedule='* * * * *' -- true")
     kubectl(world, "create quota small --hard=pods=3")

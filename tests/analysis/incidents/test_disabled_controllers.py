@@ -96,7 +96,6 @@ def test_a_controller_manager_that_no_kubelet_restarts_has_not_crashed():
     assert causes["controller-manager"].summary == "kubelet/control-plane-1 was killed by ann"
 
 
-@pytest.mark.soak
 def test_an_edit_of_the_flag_is_the_cause_of_what_fails_without_the_controller():
     world = web_world("kubeadm")
     shell(world, f"sed -i 's/tokencleaner/&,-serviceaccount/' {MANAGER}")

@@ -67,7 +67,6 @@ def test_the_set_up_of_a_lab_step_is_not_named():
     assert "hides the cause" in get(world, f"outlook.json?at={earlier}").json()["pane"]
 
 
-@pytest.mark.soak
 def test_a_change_after_a_set_up_is_named_although_the_clock_was_paused():
     world = web_cluster()
     with Group(world.cluster.pk, world.clock.now).transaction() as transaction:
@@ -77,7 +76,6 @@ def test_a_change_after_a_set_up_is_named_although_the_clock_was_paused():
     assert causes(world) == ["update Deployment web"]
 
 
-@pytest.mark.soak
 def test_a_cause_before_the_kept_history_says_so():
     world = crashing()
     with Group(world.cluster.pk, world.clock.now).transaction() as transaction:

@@ -34,28 +34,24 @@ def test_a_change_that_the_failure_does_not_depend_on_is_not_its_cause(change):
     assert causes(world) == [None]
 
 
-@pytest.mark.soak
 def test_a_selector_that_matches_too_much_is_not_blamed_on_the_client():
     world = cluster(workload(), STRAY, service(), 40, client("web"), *[3] * 15)
     assert causes(world) in (["create Service web"], ["create Pod stray"])  # the step cites both
     assert "never worked" not in get(world).json()["pane"]
 
 
-@pytest.mark.soak
 def test_a_pod_that_joins_a_working_service_is_the_cause():
     world = cluster(workload(), service(), 20)
     inject(world, "load service/default/web 5")
     assert causes(play(world, 30, STRAY, 45)) == ["create Pod stray"]
 
 
-@pytest.mark.soak
 def test_a_service_without_a_successful_request_has_never_worked():
     world = cluster(workload(), service(ports="{port: 80, targetPort: 81}"), 20, client("web"), 30)
     assert causes(world) == ["create Service web"]
     assert "never worked" in get(world).json()["pane"]
 
 
-@pytest.mark.soak
 def test_a_wrong_service_name_is_not_blamed_on_the_client():
     database = workload("db", kind="StatefulSet", spec="serviceName: other")
     world = cluster("create service clusterip db --clusterip=None --tcp=80", database, 20, client("db-0.db"), 60)
@@ -81,7 +77,6 @@ def test_a_lost_node_is_the_cause_only_of_the_pods_that_it_displaced(replicas, c
     assert "has lost the node worker-3" in why(world)
 
 
-@pytest.mark.soak
 def test_no_step_repeats_the_title():
     world = cluster(workload(container="image: nginx:1.277"), service(), 30, "delete pod -l app=web", 30)
     [incident] = agreed_incidents(world)
@@ -91,7 +86,6 @@ def test_no_step_repeats_the_title():
         assert f"{story['title']}." not in [step["text"] for step in story["steps"]]
 
 
-@pytest.mark.soak
 def test_a_named_target_port_depends_on_the_container_port():
     right, wrong = (workload(container=f"ports: [{{name: http, containerPort: {port}}}]") for port in (80, 81))
     world = cluster(right, service(ports="{port: 80, targetPort: http}"), 30, wrong, 45)

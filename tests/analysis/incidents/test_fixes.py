@@ -101,7 +101,6 @@ def test_a_secret_is_restored_without_showing_its_values():
     assert not incidents(view_of(play(world, 60)))
 
 
-@pytest.mark.soak
 def test_the_search_says_when_it_gives_up_and_what_still_fails(monkeypatch):
     monkeypatch.setattr(search, "TRIES_MAX", 1)
     result = result_in(play(base(), *cases.TWO_FAULTS, 30))
@@ -131,7 +130,6 @@ def test_deleting_stopping_or_restarting_what_fails_is_no_fix(steps):
     assert result_in(play(base(), *steps, 60), origin=Origin.CHANGE).fix is None
 
 
-@pytest.mark.soak
 def test_silencing_the_caller_is_no_fix(monkeypatch):
     world = play(base(), cases.policy("Ingress"), 60)
     silent = clone(pod := world.get("pods", "default", "visitor"))

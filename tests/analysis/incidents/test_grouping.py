@@ -35,7 +35,6 @@ def test_a_later_fault_is_not_blamed_for_an_earlier_failure(faults):
     assert [each for each in causes(world) if not each.startswith("fault")] == ["update Deployment web"]
 
 
-@pytest.mark.soak
 def test_a_fault_that_blocks_the_repair_becomes_the_cause():
     change(world := web_cluster(), "web", image="nginx:nope-x")
     world.run(30)
@@ -60,7 +59,6 @@ def test_many_standalone_pods_are_one_incident_and_hide_no_other():
     assert found == [(1, "web"), (120, "settings")]
 
 
-@pytest.mark.soak
 def test_the_last_etcd_member_still_responds():
     inject(world := web_cluster(), "kill etcd-0", "kill etcd-1")
     symptoms = {problem["name"]: problem["symptom"] for each in agreed_incidents(world) for problem in each["problems"]}

@@ -44,7 +44,6 @@ def test_a_rollout_of_kube_proxy_is_only_progressing():
     assert (PROXY in seen, failed) == (True, set())
 
 
-@pytest.mark.soak
 def test_a_rollout_of_kube_proxy_is_not_listed_as_a_fault():
     world = kubeadm_world()
     run(world, "kubectl -n kube-system set image daemonset/kube-proxy kube-proxy=registry.k8s.io/kube-proxy:v1.38.0")
@@ -69,7 +68,6 @@ def test_a_kube_proxy_that_does_not_come_back_is_an_incident(command):
     assert any(subject.startswith("component/kube-proxy/") for subject in failed)
 
 
-@pytest.mark.soak
 def test_restarting_a_kubelet_is_only_progressing():
     world = kubeadm_world()
     act(world.cluster, "kill", "kubelet/worker-1", now=world.clock.now)

@@ -35,7 +35,6 @@ def with_clients(**pauses: int) -> World:
     return world
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("pause", [in_soak(2), 20])
 def test_the_pauses_of_a_client_do_not_end_an_outage(pause):
     world = with_clients(wiki=pause, blog=1)
@@ -89,7 +88,6 @@ def test_a_quota_is_the_cause_even_if_the_pods_were_ready_only_briefly():
     assert [(each.cause.kind, each.origin) for each in incidents(view_of(world))] == [("ResourceQuota", "change")]
 
 
-@pytest.mark.soak
 def test_an_incident_keeps_its_cause_while_deleted_pods_terminate():
     world = World(members=1)
     kubectl(world, "create deployment wiki --image=busybox -- sh -c 'httpd; sleep 999'")

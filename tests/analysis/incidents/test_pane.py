@@ -85,7 +85,6 @@ def test_one_incident_ends_while_another_lasts():
     assert (report["incidents"], re.findall(r"Resolved: (\w+)", report["pane"])) == (1, ["scheduler"])
 
 
-@pytest.mark.soak
 def test_a_report_reads_the_past_only_once():
     world = recovered()
 
@@ -110,7 +109,6 @@ def test_an_exercise_hides_the_cause_of_an_ended_incident():
     assert "Resolved" not in get(world, "text/").text
 
 
-@pytest.mark.soak
 def test_history_marks_the_cause_of_an_ended_incident():
     with in_virtual_time(world := recovered()):
         markers = history_of(Cluster.read(world.cluster.pk), world.now)["markers"]

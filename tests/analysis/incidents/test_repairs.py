@@ -96,7 +96,6 @@ def test_a_deployment_that_serves_with_too_few_pods_is_not_deleted():
     assert_refused(world, "delete Deployment app")
 
 
-@pytest.mark.soak
 def test_the_backend_of_a_failing_ingress_is_kept():
     world = run(web_cluster(), "create ingress app --rule=/=app:81", "expose deployment web --name=app --port=80")
     result = result_of(world, last_write(world, "services"), "object/ingresses.networking.k8s.io/default/app")
@@ -114,7 +113,6 @@ def test_ending_a_chaos_experiment_is_a_repair():
     assert undo(world, {"id": incident.cause.id}) == 204
 
 
-@pytest.mark.soak
 def test_a_failing_workload_is_not_scaled_to_zero():
     world = run(
         web_cluster(),

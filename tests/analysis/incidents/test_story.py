@@ -71,7 +71,6 @@ def test_a_lost_quorum_names_each_member_once_and_says_whether_the_application_s
     assert ("The application still serves" in text) == bool(replicas)
 
 
-@pytest.mark.soak
 def test_the_steps_lead_from_the_field_to_the_service_and_appear_once():
     kubectl(world := web_cluster(), "create deployment api --image=nginx:1.277 --replicas=2")
     kubectl(world, "expose deployment api --port=80")
@@ -106,7 +105,6 @@ def test_a_failed_lookup_points_to_the_log_of_its_caller():
     assert incident["story"]["commands"][-2:] == ["kubectl logs pod/visitor", "kubectl get services"]
 
 
-@pytest.mark.soak
 def test_a_crash_loop_keeps_its_title_and_its_exit_code():
     kubectl(world := web_cluster(), "create deployment api --image=busybox -- sh -c 'sleep 8; exit 3'")
     world.run(45)
@@ -116,7 +114,6 @@ def test_a_crash_loop_keeps_its_title_and_its_exit_code():
         assert "code 3" in " ".join(steps(world))
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("place", ["containers", "initContainers"])
 def test_a_running_pod_that_a_probe_keeps_restarting_is_an_incident(place):
     probed = {"name": "probed", "image": "nginx:1.27", "livenessProbe": {"tcpSocket": {"port": 81}}}

@@ -39,7 +39,6 @@ def test_undo_does_not_overwrite_a_repair_while_the_incident_still_lasts():
     assert "undo-cause" not in get(world).json()["pane"]
 
 
-@pytest.mark.soak
 def test_a_second_undo_is_refused_while_the_incident_still_lasts():
     [incident] = agreed_incidents(world := overloaded())
     assert [undo(world, incident["cause"]) for _ in range(2)] == [204, 409]

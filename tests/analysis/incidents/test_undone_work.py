@@ -132,7 +132,6 @@ def test_without_undone_work_it_says_what_would_not_happen(fault, effect):
     assert report["detail"].endswith(f"{story.would_not_happen} Users are not affected.")
 
 
-@pytest.mark.soak
 def test_every_view_has_the_same_sentences():
     inject(world := web_cluster(), MANAGER)
     scale(world)
@@ -230,7 +229,6 @@ def test_the_requests_that_a_short_outage_has_lost_count_as_an_effect_on_users()
     assert "not affected" not in outlook_fields(view)["detail"]
 
 
-@pytest.mark.soak
 def test_a_pod_that_a_user_deleted_on_a_silent_node_is_not_called_evicted():
     inject(world := web_cluster(), KUBELET)
     delete(world)
@@ -363,7 +361,6 @@ def test_a_part_is_not_blamed_for_a_service_whose_workload_is_scaled_to_zero(fau
     assert of_service.summary == "Deployment web is scaled to 0 replicas."
 
 
-@pytest.mark.soak
 def test_a_daemon_set_with_a_pod_on_a_silent_node_is_not_called_all_ready():
     world = play(case_of("managed", "kill-kubelet", "deployments.apps", "scale-up", 70))
     [problem] = (each for each in failing(view_of(world)) if each.subject.endswith("/agent"))

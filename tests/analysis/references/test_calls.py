@@ -52,7 +52,6 @@ def test_a_lookup_counts_once_and_steady_load_by_its_rate() -> None:
     ]
 
 
-@pytest.mark.soak
 def test_a_repaired_call_has_no_reference() -> None:
     world = failing_clients()
     assert "typo" in {each.source.name for each in call_references(view_of(world))}

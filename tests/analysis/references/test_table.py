@@ -77,7 +77,6 @@ def test_a_closed_port_is_broken_only_for_a_known_image(image, state, value):
     assert (reference.state, [field.value for field in reference.found]) == (state, [value, value])
 
 
-@pytest.mark.soak
 def test_values_are_those_of_printenv_and_cat():
     world = edited()
     found = values(view_of(world))
@@ -152,7 +151,6 @@ def test_random_pods_agree_with_the_scheduler_and_endpoint_slices(seed):
     }
 
 
-@pytest.mark.soak
 def test_results_are_cached_until_something_changes():
     world = application()
     first = references(world, *TABLE)

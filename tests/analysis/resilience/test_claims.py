@@ -45,7 +45,6 @@ def test_a_claim_beside_the_data_directory_gives_a_finding_or_an_assumption(imag
     assert ("assumes that Deployment db keeps its data in /data." in str(report.assumptions)) != is_known
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(("mode", "container"), [("ReadWriteMany", GRACEFUL), in_soak("ReadWriteOnce", {})])
 def test_two_servers_on_one_directory_are_not_judged(mode, container):
     report = report_of(database(mode=mode, container=container), "rollout")

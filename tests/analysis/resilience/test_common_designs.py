@@ -27,7 +27,6 @@ def test_a_pod_with_a_zonal_disk_recovers_from_a_drain():
     assert not report.has_calculated_failures
 
 
-@pytest.mark.soak
 def test_a_variable_makes_a_database_a_dependency():
     env = [{"name": "DATABASE_URL", "value": "postgres://db:80/app"}]
     report = report_of([workload("web", container={"env": env}), service("web"), *DATABASE], "lost-dependency")

@@ -78,7 +78,6 @@ def test_a_sound_frontend_does_not_hide_the_outage_of_another_workload(fault, ob
     assert Objective(max_failed=0).missed(report) == [row]
 
 
-@pytest.mark.soak
 def test_a_race_between_a_pre_stop_hook_and_the_start_of_an_unknown_image_is_not_judged():
     lingering = workload("worker", container={"lifecycle": {"preStop": {"sleep": {"seconds": 20}}}})
     (row,) = report_of([lingering], "drain").rows
@@ -244,7 +243,6 @@ def test_a_bad_release_that_never_runs_is_not_judged(objects):
     assert (row.verdict, row.reason) == (Verdict.NOT_JUDGED, "No Pod of the defective release started.")
 
 
-@pytest.mark.soak
 def test_a_short_outage_does_not_make_a_doubtful_run_meet_an_objective():
     baseline = deploy(manifests(WEB), Options())
     application = survey(baseline.checkpoint, baseline.workloads)

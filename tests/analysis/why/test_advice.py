@@ -89,7 +89,6 @@ def test_a_rollout_that_waits_for_its_disk_has_worked():
     assert "never worked" not in pane
 
 
-@pytest.mark.soak
 def test_a_job_with_a_server_needs_a_sidecar():
     containers = "[{name: dump, image: busybox, command: [sleep, '12']}, {name: cache, image: 'redis:7'}]"
     pod = f"spec: {{restartPolicy: OnFailure, containers: {containers}}}"

@@ -67,7 +67,6 @@ def test_each_missing_image_is_named():
     assert SIGNS["other-tag"] in text
 
 
-@pytest.mark.soak
 def test_the_incident_names_both_containers():
     incidents = why(with_failing_pods()).split("Incident: ")
     [text] = [each for each in incidents if each.startswith("Pod killed-script")]

@@ -52,7 +52,6 @@ def test_a_pod_that_crashes_on_a_lookup_leads_to_the_flood():
     assert "CoreDNS needs memory for each query" in why(world, "service/kube-system/kube-dns")
 
 
-@pytest.mark.soak
 def test_the_cards_of_a_dns_flood_are_joined():
     world = with_web()
     run(world, f"{LIMIT}cpu=100m; sleep 20")

@@ -163,7 +163,6 @@ def test_the_summary_names_the_field():
     assert "containers[0].command" in story_of(view, incidents(view)[0]).summary
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(("port", "pause", "origin"), [(80, 30, Origin.CHANGE), in_soak(81, 1, Origin.NEW)])
 def test_a_policy_that_drops_the_first_call_is_the_cause(port, pause, origin):
     world = play(cluster(), WEB, f"{EXPOSE} --target-port={port}", pause, policy("Ingress"), 70)
@@ -224,7 +223,6 @@ def test_the_story_adds_what_the_status_omits(steps, part):
     assert part in text_in(play(cluster(), *steps, 100))
 
 
-@pytest.mark.soak
 def test_two_autoscalers_with_one_target_name_that_field():
     web = workload("Deployment", "web", resources={"requests": {"cpu": "100m"}})
     view = view_of(play(cluster(), web, "autoscale deploy web --max=3", "autoscale deploy web --max=3 --name=b", 160))

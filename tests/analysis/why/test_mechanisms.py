@@ -117,7 +117,6 @@ def test_a_paused_rollout_waits_and_is_no_incident():
     assert causes(world) == []
 
 
-@pytest.mark.soak
 def test_a_pause_does_not_hide_why_pods_fail():
     change(world := web_cluster(), "web", image="nginx:nope-x")
     world.run(20)

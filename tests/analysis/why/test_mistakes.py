@@ -289,7 +289,6 @@ NEAR_MISSES = {
 }
 
 
-@pytest.mark.soak
 def test_the_object_that_almost_fits_is_shown_with_what_decides():
     view, lacking = view_of(world_with(NEAR_MISSES)), {}
     for name, (*_, kind, parts) in NEAR_MISSES.items():
@@ -325,7 +324,6 @@ def test_a_stopped_scheduler_is_explained_without_repetition(capsys):
     assert (output.count("was killed"), output.count("restart it")) == (1, 1)
 
 
-@pytest.mark.soak
 def test_the_wording_of_rarer_mistakes():
     settings = {"pod": "volumes: [{name: v, configMap: {name: settings}}]", "objects": [SETTINGS]}
     elsewhere = "{required: {nodeSelectorTerms: [{matchExpressions: [{key: rack, operator: Exists}]}]}}"

@@ -19,7 +19,6 @@ def why(world: Autoscaled, subject: str = "") -> str:
     return asked(ClusterView.bare(world.cluster, world.now), subject or world.pending()[0])[0]
 
 
-@pytest.mark.soak
 def test_a_node_is_coming():
     world = Autoscaled()
     world.deploy(2, "3")
@@ -39,7 +38,6 @@ def test_a_larger_node_is_worth_waiting_for():
     assert "Waiting will not help" not in why(world)
 
 
-@pytest.mark.soak
 def test_a_node_that_was_scaled_down_is_not_lost():
     world = Autoscaled(2, scale_down_unneeded_time="10s")
     world.run(40)
@@ -87,7 +85,6 @@ def test_the_obstacle_to_a_scale_up_is_the_cause(change, text, cause):
     assert cause in found
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("replicas", [in_soak(0), 1])
 def test_an_edit_of_a_pools_labels_is_the_cause(replicas):
     world = Autoscaled()

@@ -359,7 +359,6 @@ def test_a_refused_login_names_the_near_account(name: str) -> None:
         assert run(world, f"{restart}sleep 50; {VISIT}").status == 0
 
 
-@pytest.mark.soak
 def test_a_password_that_changed_after_the_initialization_is_ignored() -> None:
     volume, mount = {"name": "data", "hostPath": {"path": "/data"}}, {"name": "data", "mountPath": "/var/lib/mysql"}
     world, address = (

@@ -66,7 +66,6 @@ def test_a_call_that_reached_a_dead_endpoint_is_not_blamed_on_the_services_port(
     assert "has no port 8080" not in why(world)
 
 
-@pytest.mark.soak
 def test_neither_end_is_preferred_if_a_service_has_several_ports():
     service, server = app(container("api", NGINX), name="api")
     service["spec"]["ports"] = [{"name": f"port-{port}", "port": port, "targetPort": 80} for port in (80, 81)]

@@ -258,7 +258,6 @@ def test_a_service_that_selects_too_much_names_the_pod():
     assert "narrow the selector or" in text
 
 
-@pytest.mark.soak
 def test_an_ingress_without_a_controller_or_a_class():
     world, address = cluster(WEB, ingress("/=web:80"), CLIENT, "sleep 60", without=["ingress"]), "ingress/x"
     assert "has no ingress controller" in why(world, address)

@@ -40,7 +40,6 @@ def test_a_rollout_without_a_spare_node_needs_max_unavailable():
     assert ask(view_of(play(world, 60)), named("deployment/web")) is None
 
 
-@pytest.mark.soak
 def test_a_lost_node_is_named_only_if_the_pod_would_fit_there():
     web = workload("Deployment", "web", resources={"requests": {"cpu": "1500m"}})
     web["spec"]["replicas"] = 6
@@ -53,7 +52,6 @@ def test_a_lost_node_is_named_only_if_the_pod_would_fit_there():
     assert "has lost" not in str(ask(view_of(world), named("deployment/big")))
 
 
-@pytest.mark.soak
 def test_a_full_quota_blocks_a_rollout():
     steps = "create quota q --hard=pods=1", workload("Deployment", "web"), 20, "rollout restart deploy/web", 5
     view = view_of(play(World(members=1, workers=1), *steps))

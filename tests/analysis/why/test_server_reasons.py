@@ -62,7 +62,6 @@ def explained(world, address="pod/default/web"):
     return explain(view_of(world), address)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("kind", ["readinessProbe", "livenessProbe"])
 def test_a_probe_of_a_missing_page_blames_its_writer(kind):
     text = text_of(explained(started(shared(READ_ONLY_WRITER, **{kind: probe("/")}), 90)))
@@ -107,7 +106,6 @@ def test_a_probe_that_a_directive_rejects_keeps_its_path():
     assert WRONG_PATH not in text
 
 
-@pytest.mark.soak
 def test_a_volume_is_mounted_in_the_template():
     world = started([*deployed(pages({"a.html": ""}))])
     typed_failure(world, f"{CURL} web/a.html")
@@ -129,7 +127,6 @@ def test_a_probe_that_reaches_another_container_names_its_port():
     assert not corrections_of(chain)
 
 
-@pytest.mark.soak
 def test_a_killed_server_still_shows_its_unread_configuration():
     objects = pages({"site": "server { location /health { return 200; } }"}, mount("/etc/nginx/sites-enabled"))
     objects[-1]["spec"]["containers"][0]["livenessProbe"] = probe("/health") | {"failureThreshold": 1}
@@ -163,7 +160,6 @@ def test_a_notice_and_a_killed_server_agree_on_what_nginx_reads(path, is_read):
     assert (False in unread) == bool(notices_of(view_of(world))) == (not is_read)
 
 
-@pytest.mark.soak
 def test_an_init_container_that_waits_gets_the_reason():
     waiting = script("wait", "until wget -qO- web/health; do sleep 2; done")
     world = started(
@@ -271,7 +267,6 @@ def proxy_to(port):
     return [*app(container("api", NGINX), name="api"), *deployed(proxy)]
 
 
-@pytest.mark.soak
 def test_an_address_in_a_file_leads_to_its_config_map():
     chain = typed_failure(started(proxy_to(8080), 30), f"{CURL} web")
     assert "in ConfigMap web" in next(each.text for each in chain.clauses if "comes from line 4" in each.text)
@@ -286,7 +281,6 @@ def test_a_proxy_that_passes_a_wrong_path_on_is_not_blamed():
     assert chain.advice == "Request a path that the server has, or provide that page."
 
 
-@pytest.mark.soak
 def test_a_policy_for_the_open_port_is_not_blamed_for_a_wrong_target_port():
     spec = {"podSelector": {"matchLabels": {"app": "api"}}, "ingress": [{"ports": [{"port": 80}]}]}
     policy = manifest("NetworkPolicy", "api", "networking.k8s.io/v1", spec=spec)

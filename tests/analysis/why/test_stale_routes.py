@@ -165,7 +165,6 @@ def test_a_service_without_traffic_names_its_stale_endpoint():
     )
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("address", [WEB, "object/deployments.apps/default/web"])
 def test_a_service_and_its_workload_name_a_stale_rule(address):
     world = running_cluster("managed")

@@ -147,7 +147,6 @@ def with_few_controllers() -> World:
     return world
 
 
-@pytest.mark.soak
 def test_a_disabled_namespace_controller_empties_no_namespace():
     world = with_few_controllers()
     world.create("namespaces", {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}})
@@ -176,7 +175,6 @@ def test_a_disabled_binder_binds_no_claim():
     assert "[fails] It is not being bound: the persistentvolume controller" in why(world, "claim/default/static")
 
 
-@pytest.mark.soak
 def test_a_disabled_attach_detach_controller_attaches_no_volume():
     world = running_cluster("kubeadm")
     disabled_controller("attachdetach").begin(world)
@@ -207,7 +205,6 @@ def test_a_disabled_eviction_controller_evicts_no_pod():
     assert "the next Pod is evicted" not in text
 
 
-@pytest.mark.soak
 def test_a_disabled_node_controller_detects_nothing():
     world = running_cluster("kubeadm")
     disabled_controller("node").begin(world)

@@ -89,7 +89,6 @@ def test_coredns_rejects_an_invalid_plugin(lines):
     assert COREDNS[lines] in str(raised.value)
 
 
-@pytest.mark.soak
 def test_a_rewrite_uses_go_patterns_and_renames_the_answer_only_on_request(db):
     world = with_a_client()
     rules = r"""cache 60

@@ -94,7 +94,6 @@ def test_a_plugin_that_fails_on_another_pod_or_a_node_does_not_keep_a_pod_pendin
     assert_marked(world, caplog, culprit)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("fault", [(pod_info,), (NodeResourcesFit, "filter")], ids=["snapshot", "plugin"])
 def test_the_autoscaler_adds_a_node_for_the_other_pods(plant, caplog, fault):
     world = Autoscaled()
@@ -287,7 +286,6 @@ def test_an_unreadable_pending_pod_does_not_keep_others_from_a_freed_node(plant,
     assert list(view_of(world).simulator_gaps.values()) == ["Pod default/odd"]
 
 
-@pytest.mark.soak
 def test_the_autoscaler_keeps_the_node_of_a_pod_whose_priority_it_cannot_read(plant):
     world = Autoscaled(workers=2)
     plant(Snapshot, "is_expendable")

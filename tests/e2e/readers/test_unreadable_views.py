@@ -59,7 +59,6 @@ def page(world, path):
     return response
 
 
-@pytest.mark.soak
 def test_the_feed_marks_a_pod_live_and_in_the_past(plant, caplog):
     world = cluster()
     plant(held_by)

@@ -77,7 +77,6 @@ def test_the_past_leaves_out_requests_that_came_later() -> None:
     assert not replace(view, now=entry.end - 1, traffic=lambda _: [entry]).recent_traffic.edges
 
 
-@pytest.mark.soak
 def test_the_parts_of_a_request_add_up_also_after_an_import() -> None:
     view = view_of(exported(shop(), 0))
     whole, *parts = waterfall(view, example_links(view, "default/orders")[0].subject.removeprefix("waterfall/")).rows[

@@ -352,7 +352,6 @@ def with_kit():
     return ClassContent.of(course)
 
 
-@pytest.mark.soak
 def test_a_solution_that_needs_the_kit_waives_nothing(with_kit):
     assert prove_lab(upload_lab(NEVER, DOWNLOAD), with_kit) == unproven(NEEDS_KIT)
     without_kit = prove_lab(upload_lab(NEVER, DOWNLOAD.replace("example.com", "other.test")), with_kit)
@@ -366,7 +365,6 @@ def test_a_repair_that_needs_the_kit_waives_nothing(with_kit):
     assert prove_variant(scripts.parent, 1, with_kit) == unproven(NEEDS_KIT)
 
 
-@pytest.mark.soak
 def test_a_design_that_needs_the_kit_waives_nothing(with_kit):
     folder = shutil.copytree(list_exercises(GAME_DAYS, "")[0], uploads_folder() / "own" / "mine")
     (folder / "designs.txt").write_text(f"== meets: from the kit\n{DOWNLOAD}")

@@ -142,7 +142,6 @@ def test_runtime_class_says_where_its_pods_go(world, refused):
     )
 
 
-@pytest.mark.soak
 def test_a_toleration_that_another_covers_is_not_needed():
     wide = {"operator": "Exists"}
     narrow = {"key": "a", "operator": "Equal", "value": "b", "effect": "NoSchedule"}

@@ -48,7 +48,6 @@ def test_anti_affinity_needs_one_node_for_each_pod_up_to_the_maximum():
     assert world.messages("NotTriggerScaleUp") == {"pod didn't trigger scale-up: 1 max node group size reached"}
 
 
-@pytest.mark.soak
 def test_a_pod_with_a_new_claim_gets_the_first_node():
     world = Autoscaled(0, (0, 2))
     spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
@@ -70,7 +69,6 @@ def test_it_prefers_the_least_waste_and_falls_back_to_another_pool():
     assert world.status()["nodeGroups"][1]["scaleUp"]["backoffInfo"]["errorCode"] == "OutOfCapacity"
 
 
-@pytest.mark.soak
 def test_the_back_off_doubles_up_to_its_maximum():
     world = Autoscaled(initial_node_group_backoff_duration="30s", max_node_group_backoff_duration="90s")
     world.fault("fail-create", "nodepool/worker")
@@ -82,7 +80,6 @@ def test_the_back_off_doubles_up_to_its_maximum():
         world.run(seconds + 10)
 
 
-@pytest.mark.soak
 def test_it_deletes_a_machine_that_does_not_register():
     world = Autoscaled()
     world.fault("fail-join", "nodepool/worker")
@@ -117,7 +114,6 @@ def test_it_drains_one_node_at_a_time_after_ten_minutes():
     assert "deleting pod for node scale down" in world.messages("ScaleDown")
 
 
-@pytest.mark.soak
 def test_a_scale_up_delays_the_scale_down():
     world = Autoscaled(scale_down_unneeded_time="10s", scale_down_delay_after_add="3m")
     world.deploy(2, "3")
@@ -139,7 +135,6 @@ def test_an_unready_node_has_its_own_delay():
     assert [node["metadata"]["name"] for node in world.all("nodes")] == ["worker-1"]
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("is_restarted", [False, True])
 def test_a_timeout_or_a_restart_cancels_a_drain(is_restarted):
     world = Autoscaled(2, scale_down_unneeded_time="30s")
@@ -157,7 +152,6 @@ def test_a_timeout_or_a_restart_cancels_a_drain(is_restarted):
     assert bool(world.messages("ScaleDownFailed")) != is_restarted
 
 
-@pytest.mark.soak
 def test_timers_survive_a_checkpoint():
     world = Autoscaled(2, scale_down_unneeded_time="2m")
     world.run(100)

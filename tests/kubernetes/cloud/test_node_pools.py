@@ -138,7 +138,6 @@ def test_an_exercise_starts_with_its_pools():
         assert "between minSize and maxSize" in cluster.shell("kubectl scale nodepool batch --replicas 51").output
 
 
-@pytest.mark.soak
 def test_terminated_and_powered_off_machines_are_replaced(world):
     fault(world, "terminate", "node/worker-1")
     fault(world, "kill", "node/worker-2")
@@ -197,7 +196,6 @@ def test_a_rollout_keeps_the_disruption_budget(world, surge):
     assert [node["metadata"]["labels"][IMAGE_LABEL] for node in world.all("nodes")] == ["next", "next"]
 
 
-@pytest.mark.soak
 def test_a_blocked_drain_is_rolled_back_or_times_out(world):
     run_web(world, 4)
     change(world, 30, template={"image": "next"}, rollout={"drainTimeoutSeconds": 30})
@@ -210,7 +208,6 @@ def test_a_blocked_drain_is_rolled_back_or_times_out(world):
     assert "Deleted machine worker-1: the drain timed out" in events(world, "DeletedMachine")
 
 
-@pytest.mark.soak
 def test_a_machine_is_pending_while_its_zone_has_no_capacity(world):
     fault(world, "fail-create", "nodepool/worker", "zone-a")
     change(world, replicas=3)
@@ -376,7 +373,6 @@ def test_crashes_neither_lose_nor_double_a_machine(world, seed):
         assert machines(world) == nodes(world) == set(phases(world)) == desired
 
 
-@pytest.mark.soak
 def test_a_deleted_node_is_not_a_failure_to_join(world):
     world.run(20)
     fault(world, "kill", "kubelet/worker-1")

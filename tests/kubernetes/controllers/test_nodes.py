@@ -102,7 +102,6 @@ def test_a_new_node_is_registered(stage, nodes):
     assert nodes.taints("a") == []
 
 
-@pytest.mark.soak
 def test_a_node_that_is_heard_stays_ready(stage, nodes):
     nodes.run(600)
     assert is_true(stage.get("nodes", "", "a"), "Ready")
@@ -148,7 +147,6 @@ def test_a_no_execute_taint_also_deletes_a_finished_pod(stage, nodes):
     assert stage.pods() == []
 
 
-@pytest.mark.soak
 def test_a_replacement_is_made_while_the_evicted_pod_cannot_be_stopped(stage, nodes):
     bound_pod(stage)
     stage.create("replicasets.apps", replica_set(replicas=1, template=_tolerant_template()))
@@ -158,7 +156,6 @@ def test_a_replacement_is_made_while_the_evicted_pod_cannot_be_stopped(stage, no
     assert [is_deleting(each) for each in stage.pods()] == [True, False]
 
 
-@pytest.mark.soak
 def test_a_node_that_comes_back_loses_its_taints_and_keeps_its_pods(stage, nodes):
     bound_pod(stage)
     nodes.alive.remove("a")
@@ -170,7 +167,6 @@ def test_a_node_that_comes_back_loses_its_taints_and_keeps_its_pods(stage, nodes
     assert stage.events_of("Pod", "TaintManagerEviction") == ["Cancelling deletion of Pod default/lone"]
 
 
-@pytest.mark.soak
 def test_when_no_node_is_heard_nobody_is_evicted(stage, nodes):
     bound_pod(stage)
     nodes.alive.clear()

@@ -94,7 +94,6 @@ def test_an_event_gets_no_finalizer_of_the_garbage_collector(world):
     assert world.api("delete", "events", meta["namespace"], meta["name"], options=options)["kind"] == "Status"
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(("resource", "make"), [("statefulsets.apps", stateful_set), ("daemonsets.apps", daemon_set)])
 def test_revisions_keep_the_change_cause_and_are_adopted_with_the_pods(world, resource, make):
     body = make()

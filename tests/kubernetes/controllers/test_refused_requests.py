@@ -106,7 +106,6 @@ def test_a_job_does_not_finish_while_it_cannot_delete_its_pods(world):
     assert not any(map(is_deleting, world.all("pods")))
 
 
-@pytest.mark.soak
 def test_a_cronjob_records_the_finished_job_when_the_next_one_is_refused(world):
     quota(world, {"count/jobs.batch": "1"})
     world.create(CRONS, cron_job(seconds=70))

@@ -284,7 +284,6 @@ def test_a_request_is_approved_after_its_requester_gets_the_permission(stage):
     assert is_true(stage.get(CSRS, "", "alice"), "Approved")
 
 
-@pytest.mark.soak
 def test_all_nodes_get_the_cache_ttl_of_a_larger_cluster(monkeypatch):
     stage = make_stage(monkeypatch, only={"ttl"})
     stage.create("nodes", node("first"))

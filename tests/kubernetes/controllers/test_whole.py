@@ -31,14 +31,12 @@ def test_a_deployment_becomes_available_behind_its_service(world):
     assert len(subset["addresses"]) == 4
 
 
-@pytest.mark.soak
 def test_a_new_image_replaces_every_pod(world):
     world.patch("deployments.apps", "default", "web", {"spec": {"template": template("nginx:1.28")}})
     world.run(120)
     assert [pod["spec"]["containers"][0]["image"] for pod in world.all("pods", "default")] == ["nginx:1.28"] * 4
 
 
-@pytest.mark.soak
 def test_the_pods_of_a_dead_node_move_after_its_grace_and_their_toleration(world):
     node = active(world)[0]["spec"]["nodeName"]
     Component.objects.filter(cluster=world.cluster, target=f"node/{node}").update(state=State.STOPPED)

@@ -133,7 +133,6 @@ def test_jitter_reorders_messages(store: Store) -> None:
     assert store.member(follower)["commit"] == store.member(store.leader)["commit"]
 
 
-@pytest.mark.soak
 def test_messages_and_uncommitted_entries_are_bounded(store: Store) -> None:
     leader = store.leader
     impair(store, "hold etcd")

@@ -198,7 +198,6 @@ def test_a_member_is_caught_that(mutant: Mutant) -> None:
         CASES.get(mutant.does, search)(core)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("mutant", checked_first(STUCK), ids=lambda mutant: mutant.does)
 def test_a_group_is_seen_to_be_stuck_whose_member(mutant: Mutant) -> None:
     case = CASES.get(mutant.does)
@@ -271,7 +270,6 @@ def search_with_early_sends() -> None:
         SendsBeforeTheFsync(seed).run(STEPS)
 
 
-@pytest.mark.soak
 def test_a_member_is_caught_that_answers_before_its_fsync() -> None:
     with pytest.raises(Broken):
         search_with_early_sends()

@@ -46,7 +46,6 @@ def play(processes: Callable[[Store], Callable[[], Group]]) -> list[object]:
     return seen
 
 
-@pytest.mark.soak
 def test_it_makes_no_difference_which_process_writes() -> None:
     always_new = play(lambda store: lambda: process(store))
     assert play(lambda store: cycle([process(store)]).__next__) == always_new

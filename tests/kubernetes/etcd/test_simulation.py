@@ -30,7 +30,6 @@ def test_the_same_seed_gives_the_same_run() -> None:
     assert trace(5) == trace(5)
 
 
-@pytest.mark.soak
 def test_the_runs_are_eventful() -> None:
     """A schedule of faults under which nobody is ever elected breaks nothing: so what happens is counted."""
     slow = [SlowSimulation(seed) for seed in range(1, 20, 2)]

@@ -18,7 +18,6 @@ def set_image(world: World, image: str, *, name: str = "c", group: str = "contai
     world.patch("pods", "default", "web", patch, PatchType.STRATEGIC)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("policy", ["Always", "OnFailure", "Never"])
 def test_changed_image_restarts_the_container_whatever_the_policy(policy: str) -> None:
     world = World(workers=1)

@@ -114,7 +114,6 @@ def test_nobody_is_evicted_where_unused_images_can_go(world):
     assert [image["names"][1] for image in node(world)["status"]["images"]] == ["docker.io/library/nginx:1.27"]
 
 
-@pytest.mark.soak
 def test_a_pod_that_fills_more_than_its_limit_goes_though_there_is_room(world):
     fills = {"cluster-viz.dev/disk-growth": "10"}
     world.create("pods", make_pod("chatty", annotations=fills, resources={"limits": {"ephemeral-storage": "200Mi"}}))

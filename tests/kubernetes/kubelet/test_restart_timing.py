@@ -64,7 +64,6 @@ def test_a_reboot_clears_the_back_off():
     assert created.backoff == 10
 
 
-@pytest.mark.soak
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize("policy", ["IfNotPresent", "Always"])
 def test_a_watch_shows_only_running_until_the_back_off(policy):

@@ -90,7 +90,6 @@ def test_a_safe_sysctl_applies_to_its_pod(cluster):
     assert "ip_unprivileged_port_start: invalid argument" in messages(cluster, "invalid")[-1]
 
 
-@pytest.mark.soak
 def test_the_kubelet_can_allow_unsafe_sysctls_and_confine_by_default(cluster):
     start(cluster, "early", spec=with_sysctl(BACKLOG, "9"))
     assert (status(cluster, "early")["phase"], status(cluster, "early")["reason"]) == ("Failed", "SysctlForbidden")

@@ -75,14 +75,12 @@ def test_an_evicted_leak_takes_down_the_next_node():
     assert causes(world) == ["create Deployment leak"]
 
 
-@pytest.mark.soak
 def test_a_larger_workload_with_a_limit_is_not_blamed():
     command = "[stress, --vm, '1', --vm-bytes, 4500M, --vm-hang, '0']"
     cache = workload("cache", f"image: polinux/stress, command: {command}, resources: {{limits: {{memory: 5Gi}}}}")
     assert causes(cluster(leak(growth=30), 30, cache, 150)) == ["create Deployment leak"]
 
 
-@pytest.mark.soak
 def test_short_bursts_are_harmless():
     world = cluster(
         workload(container="image: polinux/stress, command: [sh, -c, 'while sleep 20; do stress -c 4 -t 40; done']")
@@ -102,7 +100,6 @@ def test_a_protected_node_stays_ready(protection):
     assert not view_of(world).starved
 
 
-@pytest.mark.soak
 def test_a_reboot_ends_the_starvation():
     world = cluster(busy(), 300)
     assert readiness(world) == ["False"]
@@ -119,7 +116,6 @@ def test_the_oom_killer_ends_the_thrashing():
     assert "SystemOOM" in reasons(world)
 
 
-@pytest.mark.soak
 def test_a_node_keeps_thrashing_when_the_worker_restarts():
     world = cluster(leak(), 150)
     since = view_of(world).starved["worker-1"].event.since
@@ -129,7 +125,6 @@ def test_a_node_keeps_thrashing_when_the_worker_restarts():
     assert view_of(world).starved["worker-1"].event.since == since
 
 
-@pytest.mark.soak
 def test_a_copy_continues_with_the_same_timer():
     world = cluster(busy(), 200)
     copy = World.as_it_was(checkpoint.take(world.cluster, now=world.now), "copy")
@@ -157,7 +152,6 @@ def test_without_the_setting_a_leak_gets_advice_that_names_the_node(growth):
     assert "Set memory requests and limits" in text
 
 
-@pytest.mark.soak
 def test_a_slow_kubelet_starts_a_pod_late():
     world = cluster(busy(), 100)
     world.run(41 - world.now % 30)
@@ -193,7 +187,6 @@ def test_only_cpu_limits_that_fit_keep_the_node_ready(replicas, limit, starves):
     assert bool(view_of(world).starved) == starves
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(("limit", "starves"), [(7650, True), (7572, False)])
 def test_the_advice_names_the_memory_to_leave(limit, starves):
     command = f"[stress, --vm, '1', --vm-bytes, {limit - 20}M, --vm-hang, '0']"

@@ -60,7 +60,6 @@ def test_changes_in_quick_succession_are_written_once(world):
     assert tables(world)["worker-1"].synced == pytest.approx(first + 1)
 
 
-@pytest.mark.soak
 def test_nothing_is_written_when_nothing_changed(world):
     before = tables(world)
     world.run(400)

@@ -106,7 +106,6 @@ def test_namespaces_are_its_own_or_the_pod_s(spec: Obj, own: set[str], joined: s
     assert {each["type"] for each in found if "path" in each} == joined
 
 
-@pytest.mark.soak
 def test_supplemental_groups_are_listed() -> None:
     assert config(securityContext={"supplementalGroups": [9]})["process"]["user"]["additionalGids"] == [0, 9]
 
@@ -127,7 +126,6 @@ def test_volumes_are_bound_from_the_pod_s_folder() -> None:
     assert (second["destination"], second["options"][-1]) == ("/b", "ro")
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("uid", [0, 1000])
 @pytest.mark.parametrize("changes", [{"drop": ["NET_RAW"]}, {"drop": ["ALL"], "add": ["NET_BIND_SERVICE"]}])
 def test_proc_shows_the_same_capabilities(uid: int, changes: Obj) -> None:

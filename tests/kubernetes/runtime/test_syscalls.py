@@ -84,7 +84,6 @@ def test_only_what_is_asked_for_is_called(asked: Obj, piece: str) -> None:
     assert not any(piece in call.call for call in calls())
 
 
-@pytest.mark.soak
 def test_namespaces_of_the_host_are_neither_left_nor_joined() -> None:
     assert any("CLONE_NEWNET" in call.call for call in calls())
     assert not any("CLONE_NEWNET" in call.call for call in calls(hostNetwork=True))

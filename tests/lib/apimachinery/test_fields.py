@@ -289,7 +289,6 @@ NAMES = st.sampled_from(["f:a", "f:b", 'k:{"name":"c"}', 'v:"x"', "f:."])
 SETS = st.frozensets(st.lists(NAMES, min_size=1, max_size=4).map(tuple), max_size=8)
 
 
-@pytest.mark.soak
 @given(SETS)
 def test_sets_of_paths_survive_the_wire(found):
     assert paths.read(paths.write(found)) == found
@@ -298,7 +297,6 @@ def test_sets_of_paths_survive_the_wire(found):
 VALUES = st.dictionaries(st.sampled_from("abc"), st.sampled_from("12"), max_size=3)
 
 
-@pytest.mark.soak
 @given(VALUES, VALUES, VALUES)
 def test_after_a_forced_apply_the_object_says_what_was_applied(first, second, third):
     live = new(config_map(**first))

@@ -182,7 +182,6 @@ def test_a_schedule_continues_in_a_fork(world, begin, obj, starts):
     assert faults(fork) == 1
 
 
-@pytest.mark.soak
 def test_a_schedule_limits_pauses_and_deletes_its_runs(world):
     create(world, schedule("@every 10s", delay(duration="8s"), historyLimit=2))
     world.run(41)
@@ -277,7 +276,6 @@ def test_a_student_cannot_attribute_a_fault_to_the_instructor(world, is_instruct
     assert (entry.event.by == TEACHER) is is_instructor
 
 
-@pytest.mark.soak
 def test_the_dashboard_starts_a_pasted_file(world, client):
     def send(obj):
         form = {"verb": "start", "text": "\ufeff" + yaml.safe_dump(obj, line_break="\r\n"), "here": "chaos/"}
@@ -287,7 +285,6 @@ def test_the_dashboard_starts_a_pasted_file(world, client):
     assert "NetworkChaos test starts" in send(delay()).content.decode()
 
 
-@pytest.mark.soak
 def test_the_warnings_of_a_file_are_translated(world):
     message = chaos.start(world.cluster, json.dumps(delay(target=pods_of("client"))), now=world.clock.now)
     with speaking("de"):
@@ -302,7 +299,6 @@ def test_an_update_cannot_make_a_running_experiment_invalid(world):
     assert "duration: Forbidden" in output
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("host", ["all.default.svc.cluster.local", "db-0.all.default.svc:80"])
 def test_an_external_target_can_be_a_headless_service_or_one_of_its_pods(world, host):
     spec = {"hostname": "db-0", "subdomain": "all", "containers": [{"name": "db", "image": "nginx"}]}
@@ -325,7 +321,6 @@ def test_an_experiment_waits_while_the_cluster_has_too_many_faults(world, monkey
     assert "AllInjected" in conditions(world)
 
 
-@pytest.mark.soak
 def test_a_frequent_schedule_keeps_only_its_newest_ended_faults(world, monkeypatch):
     monkeypatch.setattr("core.simulator.faults.pods.ENDED_KEPT", 2)
     create(world, delay(name="lasting"))

@@ -29,7 +29,6 @@ def audited(world):
     return [json.loads(line) for line in run(world, FIRST, f"cat {LOG}").splitlines()]
 
 
-@pytest.mark.soak
 def test_the_audit_log_has_the_requests_that_the_policy_selects(world):
     policy = (
         POLICY + "  - {level: RequestResponse, verbs: [create], namespaces: [default], resources: [{group: apps}]}\n"
@@ -52,7 +51,6 @@ def test_the_audit_log_has_the_requests_that_the_policy_selects(world):
     assert not AuditBatch.objects.exists()
 
 
-@pytest.mark.soak
 def test_an_exec_is_logged_as_a_switch_of_protocols(world):
     run(world, "", "kubectl run web --image=nginx:1.27")
     configure(world, {"audit-policy-file": POLICY.replace("secrets", "pods/exec")}, {"audit-log-path": LOG})
@@ -60,7 +58,6 @@ def test_an_exec_is_logged_as_a_switch_of_protocols(world):
     assert [event["responseStatus"]["code"] for event in audited(world)] == [101]
 
 
-@pytest.mark.soak
 def test_a_full_audit_log_keeps_whole_new_lines(world, monkeypatch):
     monkeypatch.setattr("core.simulator.engine.nodes.audit_log.LOG_MAX", 20_000)
     configure(world, {"audit-policy-file": POLICY + "  - level: RequestResponse\n"}, {"audit-log-path": LOG})

@@ -11,7 +11,6 @@ SHORT_LIVED = "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nc
 VERSIONS = "kubectl get nodes -o jsonpath='{.items[*].status.nodeInfo.kubeletVersion}'"
 
 
-@pytest.mark.soak
 def test_repair_an_expired_certificate():
     world = World(layout="kubeadm", members=1, workers=1)
     run(world, FIRST, "cat > short.yaml; kubeadm certs renew apiserver --config short.yaml; sleep 10", SHORT_LIVED)
@@ -24,7 +23,6 @@ def test_repair_an_expired_certificate():
     expect_pod_on(world, "worker-1")
 
 
-@pytest.mark.soak
 def test_replace_the_lost_certificate_of_a_kubelet():
     world = World(layout="kubeadm", members=1, workers=1)
     run(world, "worker-1", "rm /var/lib/kubelet/pki/kubelet-client*; systemctl restart kubelet")

@@ -73,7 +73,6 @@ def test_faults_of_the_network_matter_and_those_of_the_control_plane_do_not(worl
     assert receivers(world) == {"000"}
 
 
-@pytest.mark.soak
 def test_session_affinity_outlives_the_worker(world):
     world.patch("services", "default", "web", {"spec": {"sessionAffinity": "ClientIP"}})
     world.run(2)

@@ -52,7 +52,6 @@ def test_the_delay_of_a_service_does_not_affect_the_addresses_of_its_pods(world)
     ] * 2
 
 
-@pytest.mark.soak
 def test_ping_loses_packets_and_tcp_sends_them_again(world):
     address = task_of(world, "web-1").pod.address
     do(world, "lose", WEB_1, "20%")
@@ -86,7 +85,6 @@ def test_dns_errors_fail_the_lookups_of_a_pod_or_for_a_service(world, target, ot
     assert sent(world).verdict == WalkResult.NO_NAME
 
 
-@pytest.mark.soak
 def test_http_errors_replace_a_share_of_the_responses(world):
     do(world, "fail-http", WEB, "50%")
     assert set(sh(world, f"for i in $(seq 12); do {STATUS} web; echo; done").split()) == {"200", "503"}
@@ -95,7 +93,6 @@ def test_http_errors_replace_a_share_of_the_responses(world):
     assert sh(world, f"{STATUS} {task_of(world, 'web-1').pod.address}:8080") == "200"
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("fault", [("delay", "2s"), ("fail-http", "100%"), ("lose", "100%")])
 def test_the_faults_of_a_pod_fail_its_readiness_probe(world, fault):
     probed = pod("probed", "worker-1", "busybox", SERVE)

@@ -26,7 +26,6 @@ def pings(world, count=1, name="web-1"):
     return [int(each) for each in re.findall(r"time=(\d+)", output)]
 
 
-@pytest.mark.soak
 def test_the_delays_of_two_owners_add_up_and_end_independently(world):
     other = "NetworkChaos/default/" + "x" * 250
     for _ in range(2):
@@ -63,7 +62,6 @@ def test_peers_match_the_addresses_that_the_pod_sees(world, peers, direct, by_se
     assert [round(seconds(world, url)) for url in (f"{address(world)}:8080", "web")] == [direct, by_service]
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("direction", ["egress", "ingress"])
 def test_a_partition_in_either_direction_breaks_only_the_connections_of_its_peers(world, direction):
     start(world, "isolation", "web-1", direction=direction, peers=("pod/default/client",))
@@ -71,7 +69,6 @@ def test_a_partition_in_either_direction_breaks_only_the_connections_of_its_peer
     assert sh(world, f"wget -qO- -T 1 {address(world)}:8080", "web-2") == "web-1"
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("probe", ["httpGet", "tcpSocket"])
 @pytest.mark.parametrize(("kind", "amount"), [("delay", 1.5), ("isolation", 0)])
 def test_probes_fail_unless_the_fault_has_other_peers(world, probe, kind, amount):
@@ -113,7 +110,6 @@ def test_a_bandwidth_limit_slows_a_response_by_its_size(world):
     assert seconds(world, f"{address(world)}:8080") == pytest.approx(size / 5, abs=0.1)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("pattern", ["we?.*", "web.default.svc.cluster.local"])
 @pytest.mark.parametrize(("kind", "answer", "status"), [("dns-errors", "SERVFAIL", 6), ("dns-random", "198.18.", 28)])
 def test_dns_faults_affect_the_names_that_match(world, pattern, kind, answer, status):

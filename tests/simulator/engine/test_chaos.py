@@ -47,7 +47,6 @@ ALL = [
 ]  # fmt: skip
 
 
-@pytest.mark.soak
 def test_a_programme_breaks_and_heals_by_itself_round_by_round(world):
     start(world, LESSON)
     world.run(200)

@@ -133,7 +133,6 @@ def test_a_demo_takes_the_flags_of_the_command(tmp_path: Path) -> None:
     assert (beginning.options, beginning.workers) == (OPTIONS, 4)
 
 
-@pytest.mark.soak
 def test_a_saved_demo_keeps_the_settings(tmp_path: Path) -> None:
     world = World(workers=5, options=OPTIONS)
     world.run(30)
@@ -143,7 +142,6 @@ def test_a_saved_demo_keeps_the_settings(tmp_path: Path) -> None:
     assert (beginning.options, beginning.workers, found.setup) == (OPTIONS, 5, [])
 
 
-@pytest.mark.soak
 def test_a_saved_demo_keeps_the_pools_and_their_faults(tmp_path: Path) -> None:
     world = World(members=1, workers=4, options=OPTIONS)
     world.create(

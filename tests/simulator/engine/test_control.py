@@ -69,7 +69,6 @@ def test_steps_unfold_a_deployment_one_change_at_a_time(cluster):
     assert story.index("create replicasets.apps") < story.index("create pods") < story.index("create pods/binding")
 
 
-@pytest.mark.soak
 def test_what_a_step_did_is_told_with_that_step(cluster):
     world = World("told", workers=1)
     control.pause(world.cluster)
@@ -131,7 +130,6 @@ def test_first_step_after_a_worker_drove_is_the_first_thing_to_do():
     assert "RegisteredNode" not in told
 
 
-@pytest.mark.soak
 def test_leases_are_renewed_on_time_by_whoever_takes_over():
     world = World("renewed", workers=2)
     world.run(64)
@@ -150,7 +148,6 @@ def test_a_restarted_controller_manager_registers_the_nodes_anew():
     assert [event["reason"] for event in world.all("events")].count("RegisteredNode") == 4
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("ahead", [-30 * 86_400.0, 0.0, 86_400.0], ids=["behind", "alike", "ahead"])
 def test_a_step_is_told_in_detail_whatever_the_cluster_s_time_is(ahead):
     world = World("watched", workers=1)

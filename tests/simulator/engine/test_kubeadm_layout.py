@@ -96,7 +96,6 @@ def test_the_status_says_which_machine_holds_each_component(three: World) -> Non
     assert second == ["etcd-1", "apiserver-2", "controller-manager-2", "scheduler-2"]
 
 
-@pytest.mark.soak
 def test_a_lost_node_takes_its_components_with_it_and_standbys_take_over(three: World) -> None:
     three.run(7)
     assert leader(three, "scheduler") == "scheduler"
@@ -116,7 +115,6 @@ def test_a_lost_node_takes_its_components_with_it_and_standbys_take_over(three: 
     assert down(three) == set()
 
 
-@pytest.mark.soak
 def test_the_cluster_recovers_after_all_control_plane_nodes_were_down(three: World) -> None:
     machines = [f"node/control-plane-{number}" for number in (1, 2, 3)]
     for machine in machines:
@@ -151,7 +149,6 @@ def test_a_partition_between_control_plane_nodes_separates_their_members(three: 
     assert peers() == ["etcd-0", "etcd-1", "etcd-2"]
 
 
-@pytest.mark.soak
 def test_a_reboot_starts_a_kubelet_that_was_killed(one: World) -> None:
     do(one, "kill", f"kubelet/{FIRST}", 1)
     do(one, "kill", f"node/{FIRST}", 1)
@@ -207,7 +204,6 @@ def test_restart_does_not_hide_a_broken_manifest(one: World) -> None:
         do(one, "restart", "scheduler")
 
 
-@pytest.mark.soak
 def test_a_process_that_loses_its_lease_exits_and_the_kubelet_restarts_it(one: World) -> None:
     do(one, "kill", "apiserver", 30)
     do(one, "restart", "apiserver", 60)
@@ -228,7 +224,6 @@ def test_static_pods_survive_a_new_worker_process_and_a_cluster_file(three: Worl
     assert down(copy) == set()
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("has_checkpoint", [True, in_soak(False)])
 def test_a_rewind_keeps_a_killed_component_down(one: World, has_checkpoint: bool) -> None:
     if has_checkpoint:

@@ -81,7 +81,6 @@ def test_a_role_survives_and_can_be_handed_back(layout, copy):
     assert_on(world)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("layout", sweep(LAYOUTS, checked=["kubeadm"]))
 def test_a_copy_makes_the_edits_that_were_still_due(layout):
     world = web_world(layout)
@@ -90,7 +89,6 @@ def test_a_copy_makes_the_edits_that_were_still_due(layout):
     assert_off(World.as_it_was(state_of(world), "copy"))
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("layout", sweep(LAYOUTS, checked=["kubeadm"]))
 def test_reset_ends_the_roles(layout):
     world = web_world(layout)

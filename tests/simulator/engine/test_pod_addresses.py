@@ -89,7 +89,6 @@ def test_a_pod_waits_until_an_address_is_free() -> None:
     assert "5 of the 5 IP addresses" in str(unready.why(past, subject_at(past, f"pod/default/{name}")))
 
 
-@pytest.mark.soak
 def test_a_node_waits_until_a_range_is_free() -> None:
     world = with_web(2)
     inject(world, "add node/worker-3")

@@ -107,7 +107,6 @@ def test_a_token_opens_only_its_own_cluster_even_with_the_same_seed():
     assert not Cluster.objects.filter(objects_now__resource__in=["secrets", "pods"]).exists()
 
 
-@pytest.mark.soak
 def test_configmaps_are_no_part_of_the_prepared_state(boots):
     for name in ("kit-1", "kit-2"):
         cluster = create(name, configmaps=[{"metadata": {"name": name, "namespace": "default"}}])
@@ -126,7 +125,6 @@ def test_a_lab_can_bring_any_object_that_a_component_would_create():
     assert number > 0
 
 
-@pytest.mark.soak
 def test_a_new_certificate_authority_is_published(settings, tmp_path):
     create("before")
     settings.DATA_DIR = tmp_path
@@ -143,7 +141,6 @@ def test_a_failed_preparation_leaves_nothing_and_is_repeated(monkeypatch):
     assert create("first").objects_now.filter(resource="nodes").count() == 3
 
 
-@pytest.mark.soak
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize("starts", [20, in_soak(200)])
 def test_starts_in_parallel_threads_prepare_once(boots, starts):

@@ -40,7 +40,6 @@ def test_a_list_finds_what_no_watch_told_of() -> None:
     assert world.get("deployments.apps", "default", "web")["status"]["readyReplicas"] == 3
 
 
-@pytest.mark.soak
 def test_who_cannot_reach_the_api_server_lists_the_next_time() -> None:
     world = World(workers=1)
     world.run(590)

@@ -26,7 +26,6 @@ def event(name: str) -> dict:
     }
 
 
-@pytest.mark.soak
 def test_events_die_after_an_hour():
     world = World(workers=0)
     world.create("events", event("old"))

@@ -88,7 +88,6 @@ def test_another_process_of_ours_goes_on_with_it(world):
     assert shares(again) == [0, 0]
 
 
-@pytest.mark.soak
 def test_the_load_generator_of_tutorials_is_one(world):
     script = "while sleep 0.01; do wget -q -O- http://web; done"
     generator = make_pod(
@@ -166,7 +165,6 @@ def test_a_deleted_service_gets_no_requests(world):
     assert Fault.objects.filter(healed=None).exists(), "it would go on if the Service came back"
 
 
-@pytest.mark.soak
 def test_an_autoscaler_follows_the_load_up_and_after_its_window_down(world):
     world.create(HPAS, make_hpa(most=10))
     do(world, "load", "20")  # of 60 ms each: 1.2 cores, of which each pod may use 100 m

@@ -77,7 +77,6 @@ def test_the_message_names_the_flag_and_what_the_restart_costs():
     )
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("order", [1, in_soak(-1)], ids=["standby first", "standby later"])
 def test_a_standby_has_the_flag_too(order):
     world = web_world()
@@ -98,7 +97,6 @@ def test_a_killed_controller_manager_uses_the_flag_when_it_starts(layout):
     assert {"deployment", "job"} & running_loops(world) == {"deployment"}
 
 
-@pytest.mark.soak
 def test_the_fault_keeps_what_a_user_has_written_in_the_flag():
     world = web_world("kubeadm")
     shell(world, f"sed -i 's/--controllers=.*/&,-cronjob # mine/' {MANAGER}")
@@ -119,7 +117,6 @@ def test_the_fault_edits_the_manifest_of_a_node_that_is_off():
     assert faults_of(world) == ["disabled controller/job"]
 
 
-@pytest.mark.soak
 def test_editing_the_manifest_back_ends_the_fault():
     world = web_world("kubeadm")
     do(world, "disable controller/job")
@@ -130,7 +127,6 @@ def test_editing_the_manifest_back_ends_the_fault():
     assert last_verb(world).endswith("because its manifest on control-plane-1 was changed")
 
 
-@pytest.mark.soak
 def test_an_edit_on_one_node_leaves_the_other_manifests_alone():
     world = web_world("kubeadm", 3)
     do(world, "disable controller/job")

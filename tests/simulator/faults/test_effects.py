@@ -167,7 +167,6 @@ def test_effects(kind, verb):
     assert state(world) == before & after
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("target", ["node/control-plane-1", in_soak("etcd-0")])
 def test_static_pods_end_as_the_student_left_them(target):
     world = World(members=3, workers=1, layout="kubeadm")

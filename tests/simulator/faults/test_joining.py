@@ -57,7 +57,6 @@ def members(world: World) -> dict[str, str]:
 # -- etcd members -----------------------------------------------------------------------------------------------------
 
 
-@pytest.mark.soak
 def test_a_group_grows_from_one_to_three_without_an_outage() -> None:
     world = World(members=1)
     for name in ("etcd-1", "etcd-2"):

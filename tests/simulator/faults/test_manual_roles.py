@@ -162,7 +162,6 @@ def test_a_role_and_its_real_loop_never_run_together(layout, members, seed):
     assert running_loops(world) >= LOOPS
 
 
-@pytest.mark.soak
 def test_a_control_plane_node_that_joins_keeps_the_roles():
     world = web_world("kubeadm")
     for command in ("take-over controller/node", "take-over scheduler", "add node/control-plane-2"):

@@ -58,7 +58,6 @@ def causes(world):
     return [each.cause and {(effect.kind, effect.peer) for effect in each.cause.effects} for each in found]
 
 
-@pytest.mark.soak
 def test_a_limit_throttles_cpu_stress(world):
     start(world, "cpu-stress", "web", 1, containers=("app",))
     world.run(10)
@@ -93,7 +92,6 @@ def test_memory_stress_above_the_limit_kills_the_container_once(world):
     assert statuses(world, "lastState")[0]["terminated"]["reason"] == "OOMKilled"
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("interrupt", [killed, forked, exported])
 def test_stress_continues_in_a_copy_and_ends_there(world, interrupt):
     app, cache = memory(world)
@@ -108,7 +106,6 @@ def test_stress_continues_in_a_copy_and_ends_there(world, interrupt):
     assert memory(world) == [app, cache]
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("interrupt", [killed, exported])
 def test_the_last_pod_failure_restores_the_images_once_the_api_is_back(world, interrupt):
     images = statuses(world, "image")
@@ -192,7 +189,6 @@ def test_memory_stress_without_a_limit_exhausts_the_node(world):
     assert statuses(world, "lastState")[1]["terminated"]["reason"] == "OOMKilled"
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(("kind", "amount"), [in_soak("dns-random", 1), ("isolation", 0)])
 def test_a_loop_in_a_container_loses_its_server_and_finds_it_again(world, kind, amount):
     def answered():

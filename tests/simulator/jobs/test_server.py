@@ -64,7 +64,6 @@ def holders(tmp_path):
         yield [stack.enter_context(closing(Holder(tmp_path / str(slot)))) for slot in range(SLOTS)]
 
 
-@pytest.mark.soak
 def test_two_processes_share_the_slots(holders):
     with subprocess.Popen([sys.executable, "-uc", OTHER_CLIENT], cwd=ROOT, stdout=subprocess.PIPE, text=True) as other:
         position = other.stdout.readline()

@@ -68,7 +68,6 @@ def test_resuming_the_class_leaves_the_clock_to_the_player(work, game, seconds, 
     assert game.progress.phase == phase
 
 
-@pytest.mark.soak
 def test_a_cluster_that_is_explored_resumes_with_the_class(work, game):
     game.start()
     game.run(180)
@@ -78,7 +77,6 @@ def test_a_cluster_that_is_explored_resumes_with_the_class(work, game):
     assert not game.cluster.paused
 
 
-@pytest.mark.soak
 def test_the_result_does_not_blame_the_player_for_a_pause_of_the_class(work, game):
     game.start()
     game.run(20)
@@ -91,7 +89,6 @@ def test_the_result_does_not_blame_the_player_for_a_pause_of_the_class(work, gam
     assert "You paused" not in game.panel()
 
 
-@pytest.mark.soak
 def test_the_pages_of_the_class_work_with_a_game(work, game):
     game.start()
     game.run(20)
@@ -121,7 +118,6 @@ def test_an_exam_closes_the_game(work, game):
     assert statuses_of(game, work.browser) == {403}
 
 
-@pytest.mark.soak
 def test_deleting_the_assignment_deletes_the_game(game):
     assignments.delete(AssignmentWork.objects.get().classroom)
     assert not ChallengeRun.objects.exists()

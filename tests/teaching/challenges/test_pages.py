@@ -51,7 +51,6 @@ def test_the_clock_waits_at_the_rules(game, client):
     assert game.name in client.get("/challenge/").text
 
 
-@pytest.mark.soak
 def test_the_player_chooses_the_jobs(game):
     assert game.post("start").status_code == 400
     assert game.post("start", role="kubelet").status_code == 400
@@ -82,7 +81,6 @@ def test_the_chaos_panel_and_the_feed_reveal_nothing_that_is_still_to_come(game,
     assert snapshot["status"]["programme"]["next"] == []
 
 
-@pytest.mark.soak
 def test_the_copy_is_not_ahead_of_late_counts(game):
     game.start()
     game.run(90)
@@ -104,7 +102,6 @@ def test_doing_nothing_ends_at_the_stop_with_both_counts(game):
     assert not re.search("for you, at least|extra time|not comparable", panel)
 
 
-@pytest.mark.soak
 def test_exploring_hands_everything_back_and_keeps_the_result(game):
     game.start()
     game.run(180)
@@ -118,7 +115,6 @@ def test_exploring_hands_everything_back_and_keeps_the_result(game):
     assert "for you, at least" not in game.panel()
 
 
-@pytest.mark.soak
 def test_the_result_names_a_pause_and_a_job_that_was_handed_back(game):
     game.start()
     game.run(20)
@@ -186,7 +182,6 @@ def test_a_reset_ends_the_game_and_offers_another(game):
     assert 'data-phase="ready"' in game.post("same-seed").text
 
 
-@pytest.mark.soak
 def test_the_dashboard_of_a_game_leads_back_to_it(game, client):
     link = f'href="{game.url}"'
     assert link in client.get(f"/clusters/{game.name}/").text
@@ -200,21 +195,18 @@ def test_the_dashboard_of_a_game_leads_back_to_it(game, client):
     assert "Back to the challenge" not in client.get("/clusters/copy/?challenge").text
 
 
-@pytest.mark.soak
 def test_the_home_page_leads_back_to_a_game(game, client):
     home = client.get("/").text
     assert f'<a href="{game.url}">{game.name}</a>' in home
     assert "Open the dashboard" not in home
 
 
-@pytest.mark.soak
 def test_the_text_view_keeps_the_game_after_every_job_is_handed_back(game, client):
     game.start()
     starting.set_roles(game.cluster, ())
     assert f"{game.url}panel?text" in client.get(reverse("text", args=[game.name])).text
 
 
-@pytest.mark.soak
 def test_the_stop_returns_after_a_skip(game):
     game.start()
     skip_to(game.cluster, game.row.began + 600)
@@ -222,7 +214,6 @@ def test_the_stop_returns_after_a_skip(game):
     assert game.cluster.clock_stop == game.row.began + 180
 
 
-@pytest.mark.soak
 def test_a_run_without_its_first_counts_has_no_result(game):
     game.start()
     game.run(180)
@@ -251,7 +242,6 @@ def test_an_invalid_seed_is_refused(client, seed):
     assert not ChallengeRun.objects.exists()
 
 
-@pytest.mark.soak
 def test_the_text_view_has_the_counts_and_works_without_scripts(game, client):
     for page in ("text", "by-hand"):
         assert f"{game.url}panel?text" in client.get(reverse(page, args=[game.name])).text

@@ -54,7 +54,6 @@ def test_an_exam_of_an_earlier_release_opens_its_debriefs_at_once():
     assert CAUSE in work.do("debrief")
 
 
-@pytest.mark.soak
 def test_the_console_counts_the_browsers_of_a_running_exam():
     def console():
         return work.teacher.get(work.base).text

@@ -405,7 +405,6 @@ def test_the_staffs_copy_is_deleted_with_the_student(is_whole_class):
     assert len(urls) == 1
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("end", ["end of class", "collection"])
 def test_the_review_warns_about_work_that_was_frozen_late(end, wall_clock):
     work = Assigned("cluster/managed")
@@ -488,7 +487,6 @@ def test_a_submission_names_the_labs_that_its_lesson_refers_to():
     assert "(lab <em>Pods" in page.text
 
 
-@pytest.mark.soak
 def test_a_submission_keeps_its_node_pools(home):
     write_lab(home, QUESTION, f'{CARD}autoscale: "1:3"\n')
     work = Assigned()

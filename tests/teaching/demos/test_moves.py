@@ -144,7 +144,6 @@ def test_live_line_does_not_replace_the_cluster_and_a_jump_keeps_the_shell():
     assert Cluster.read(play.row.cluster_id).paused
 
 
-@pytest.mark.soak
 def test_skip_interrupts_a_live_line():
     play = live("> kubectl create configmap a; sleep 300; echo done")
     play.go_on(0)

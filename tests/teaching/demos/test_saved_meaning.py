@@ -135,7 +135,6 @@ def test_what_came_before_the_reset_is_kept_or_listed(client, tmp_path):
     ]
 
 
-@pytest.mark.soak
 def test_changed_and_deleted_files_of_a_node_are_listed(client):
     world = World(members=1, workers=1)
     with learner_at(world) as shell:

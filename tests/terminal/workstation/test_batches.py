@@ -242,7 +242,6 @@ def test_in_an_exam_the_prompt_of_a_node_waits_for_the_commit(monkeypatch):
         assert logged()[-1] == "worker-1# expr 40 + 2"
 
 
-@pytest.mark.soak
 def test_the_statements_of_a_batch_do_not_grow_with_its_lines(monkeypatch):
     monkeypatch.setattr(command_log, "STUDENT_COMMANDS_MAX", 20)
     with student_in("cluster/managed") as (_, shell):

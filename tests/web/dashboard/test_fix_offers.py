@@ -121,7 +121,6 @@ def test_all_views_show_the_same_notice_and_none_counts_it_as_an_incident():
         why(world, "--all")
 
 
-@pytest.mark.soak
 def test_why_searches_for_a_notice():
     world = ignored_volume()
     assert "Fix for PersistentVolumeClaim default/data\n" in why(world, "--fix")
@@ -138,7 +137,6 @@ def test_why_searches_for_a_typed_call():
     assert call["fix"]["commands"][0] in why(world, "--fix").partition("Fix for your call")[2]
 
 
-@pytest.mark.soak
 def test_why_searches_once_for_an_incident_and_its_call():
     text = why(misspelled_selector(), "--fix")
     assert "Your request failed" in text

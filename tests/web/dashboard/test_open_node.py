@@ -77,7 +77,6 @@ def shop(world: World) -> World:
     return world
 
 
-@pytest.mark.soak
 def test_pod_leads_to_its_sandbox_containers_layers_volumes_and_limits() -> None:
     world = after(shop(web()), 3)
     assert list(steps(row(world, "shop")).values()) == ["done", "done", "current", "open", "open", "open"]
@@ -97,7 +96,6 @@ def test_pod_leads_to_its_sandbox_containers_layers_volumes_and_limits() -> None
     assert nginx.volumes == [("emptyDir", "/data"), ("Secret", "/login")]
 
 
-@pytest.mark.soak
 def test_pull_fills_only_the_missing_layers() -> None:
     world = pulling()
     card = row(world, "hello")

@@ -26,7 +26,6 @@ def page(world: World, path: str) -> str:
     return list(responses_of(world, path).values())[-1].decode()
 
 
-@pytest.mark.soak
 def test_workload_shows_revisions_and_bounds_now_in_the_past_and_as_text() -> None:
     world = clusters.bad_rollout()
     for path in ("part?name=workload/default/api", "text/?parts=workload/default/api"):
@@ -116,7 +115,6 @@ def test_scheduler_counts_a_bound_pod_once_on_each_node() -> None:
         )
 
 
-@pytest.mark.soak
 def test_text_view_states_the_marks_of_failing_objects_first(monkeypatch: pytest.MonkeyPatch) -> None:
     def values() -> str:
         return page(world, "text/").partition('id="mark-values"')[2].partition("<h2>")[0]

@@ -68,7 +68,6 @@ def test_an_outage_is_the_only_advice(faults, cause):
         assert advice.note.endswith("so Kubernetes could change nothing now, and neither can you.")
 
 
-@pytest.mark.soak
 def test_no_node_looks_dead_just_after_a_long_outage():
     world = web_world("kill controller-manager", "kill apiserver")
     world.run(120)

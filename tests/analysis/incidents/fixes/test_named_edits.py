@@ -146,7 +146,6 @@ TYPED = {
 }
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("name", sweep(TYPED, checked=["service-port"]))
 def test_the_edit_for_a_typed_call(name):
     steps, line, expected = TYPED[name]

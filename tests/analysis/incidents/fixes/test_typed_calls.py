@@ -115,7 +115,6 @@ def test_the_labels_of_a_removed_pod_count():
     assert for_call(world).fix.diff[0].rows[0][1:] == ("clinet", "client")
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("line", [f"{EXEC} curl -m 2 web", in_soak(f"{REMOVED} --image=busybox -- wget -T 2 -O- web")])
 def test_a_call_that_tests_a_policy_gets_no_fix(line):
     """No Pod has the admitted label yet."""
@@ -157,7 +156,6 @@ def test_the_host_path_and_tls_are_repeated(options, sentence):
     assert sentence in result.fix.result
 
 
-@pytest.mark.soak
 def test_a_client_trusts_the_same_certificates():
     world = after(
         "openssl req -x509 -newkey rsa:2048 -nodes -keyout key -out crt -subj /CN=shop.example.org;"
@@ -248,7 +246,6 @@ def test_the_search_goes_on_with_the_second_reason():
     assert SUCCEEDED in result.fix.result
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("url", ["wbe", in_soak("web:8080"), in_soak("web/missing")])
 def test_a_mistyped_call_does_not_block_the_fix_of_an_incident(url):
     world = after(f"{EXEC} curl -m 2 {url}", *WRONG_TARGET)
@@ -264,7 +261,6 @@ def test_an_unrelated_call_is_not_mentioned():
     assert result.fix.result.endswith("and nothing else began to fail.")
 
 
-@pytest.mark.soak
 def test_a_repair_that_leaves_your_request_unserved_is_no_fix():
     config = manifest("v1", "ConfigMap", "site", data={"default.conf": "server { listen 80; return 500; }"})
     mount = {"name": "site", "mountPath": "/etc/nginx/conf.d"}
@@ -275,13 +271,11 @@ def test_a_repair_that_leaves_your_request_unserved_is_no_fix():
     assert "500" in " ".join(result.still_failing)
 
 
-@pytest.mark.soak
 def test_a_call_that_no_longer_fails_proves_nothing():
     world = play(after(f"{EXEC} curl -m 2 web", admitting("shel")), "delete networkpolicy deny")
     assert for_call(world)[:2] == (None, NOT_RECURRING)
 
 
-@pytest.mark.soak
 def test_a_call_that_cannot_be_repeated_is_not_reported_as_fixed():
     world = after(f"{EXEC} nc -u -w 1 web 80 </dev/null", *WRONG_TARGET)
     assert for_incident(world).fix.result.endswith(UNREPEATABLE)

@@ -60,7 +60,6 @@ def test_a_slow_start_needs_no_fix(monkeypatch):
     assert result.reason.endswith("without any change.")
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("address", [CLAIM, "volume/disk"])
 def test_a_notice_is_fixed_if_it_is_gone(address):
     fix = result_for(play(cluster(), VOLUME, claim(None), 20), address).fix

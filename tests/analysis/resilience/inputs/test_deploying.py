@@ -55,7 +55,6 @@ def test_what_the_input_lacks_is_assumed_at_its_line():
         assert lines_with(baseline.assumptions, words) == [16 if pod else 15], words
 
 
-@pytest.mark.soak
 def test_every_claim_is_bound():
     claims = {
         "fast": {"storageClassName": "fast"},
@@ -122,7 +121,6 @@ def test_the_output_of_kubectl_get_gives_the_same_application():
     assert len(Runner.restore(second.checkpoint).all("pods")) == 1
 
 
-@pytest.mark.soak
 def test_the_cluster_is_large_enough():
     term = "{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: web}}}"
     apart = f"affinity: {{podAntiAffinity: {{requiredDuringSchedulingIgnoredDuringExecution: [{term}]}}}}"

@@ -43,7 +43,6 @@ def test_each_zone_has_a_spare_node_unless_the_number_is_given(options, shape):
     assert (nodes.count, nodes.zones) == shape
 
 
-@pytest.mark.soak
 def test_users_enter_at_the_start_of_the_assumed_calls():
     baseline = deployed(CHAIN)
     assert baseline.services == ("default/web",)
@@ -51,7 +50,6 @@ def test_users_enter_at_the_start_of_the_assumed_calls():
     assert lines_with(baseline.assumptions, "web names Service api") == [15]
 
 
-@pytest.mark.soak
 def test_named_services_replace_the_entry_points():
     baseline = deployed(CHAIN, services=("db",))
     assert (baseline.services, len(baseline.calls)) == (("default/db",), 2)
@@ -79,7 +77,6 @@ def test_entry_points(case):
     assert not baseline.untested
 
 
-@pytest.mark.soak
 def test_peers_and_simulated_programs_get_no_assumed_calls():
     assert deployed(store("db", "db") + store("copy", "db") + calling("web", "db", image="nginx:1.27")).calls == {}
 

@@ -71,7 +71,6 @@ def test_the_copy_hands_the_roles_back_and_enables_the_controllers(shape):
     assert faults_in(runner.cluster, runner.clock.now) == before
 
 
-@pytest.mark.soak
 def test_a_change_is_rolled_out():
     spec = {"replicas": 2, "template": {"spec": {"containers": [{"name": "main", "image": "acme/web:2"}]}}}
     change = {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"}, "spec": spec}
@@ -80,7 +79,6 @@ def test_a_change_is_rolled_out():
     assert [pod["spec"]["containers"][0]["image"] for pod in pods] == ["acme/web:2"] * 2
 
 
-@pytest.mark.soak
 def test_what_a_live_cluster_lacks_is_not_assumed():
     baseline = from_checkpoint(running(web("envFrom: [{secretRef: {name: db}}]")).state(), Options())
     assert "db" in " ".join(baseline.start_incident.explanation)

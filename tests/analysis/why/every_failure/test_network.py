@@ -841,7 +841,6 @@ def test_a_failed_command_replaces_the_call_of_an_earlier_pod_with_its_name():
     assert "sh -c 'wget web'" in text
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("image", ["busybox", "curlimages/curl"])
 def test_a_shell_that_the_user_leaves_is_no_failure(image):
     world = cluster()

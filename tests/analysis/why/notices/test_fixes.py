@@ -37,7 +37,6 @@ def fixed(world: World, address: str) -> Fix:
     return result.fix
 
 
-@pytest.mark.soak
 def test_a_waiting_claim_gets_the_prepared_volume() -> None:
     world = world_with(make_volume(), make_claim())
     fixed(world, CLAIM)
@@ -57,7 +56,6 @@ def test_the_fix_of_a_database_warns_of_the_lost_data() -> None:
     assert "data that is not on a volume is lost" in fix.result
 
 
-@pytest.mark.soak
 def test_a_configuration_file_is_moved_to_where_nginx_reads_it() -> None:
     settings = manifest("ConfigMap", "site") | {"data": {"site": "server { listen 80; }"}}
     mount = "volumeMounts: [{name: v, mountPath: /etc/nginx/sites-enabled}]"

@@ -37,7 +37,6 @@ def test_a_case_has_the_outcome_of_a_real_node(area, name):
     assert compare(real[name], simulated[name]).lines == []
 
 
-@pytest.mark.soak
 @pytest.mark.django_db
 @pytest.mark.parametrize("name", sweep(timings.DISRUPTIONS, ["rollout"]))
 def test_a_disruption_lasts_as_long_as_on_a_real_cluster(name):
@@ -54,7 +53,6 @@ def test_a_changed_outcome_is_unexplained(old, new):
     assert compare(real, real.replace(old, new)).lines
 
 
-@pytest.mark.soak
 @pytest.mark.django_db
 def test_a_timeline_shows_the_restarts_and_notices_other_times_and_states():
     (timeline,) = simulate({"case": AREAS["restarts"]["liveness-tcp"]}).values()
@@ -101,7 +99,6 @@ def test_bad_arguments_are_refused(argv):
         parse(argv)
 
 
-@pytest.mark.soak
 def test_node_faults_need_their_flag():
     assert parse([__file__]).disruptions == ["rollout"]
     assert parse([__file__, "--node-faults", "--power-off=true"]).disruptions == list(timings.DISRUPTIONS)

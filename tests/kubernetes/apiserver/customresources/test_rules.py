@@ -79,7 +79,6 @@ def test_optional_old_self_runs_on_create():
     assert (len(errors(schema, 1)), errors(schema, 2, 1)) == (1, [])
 
 
-@pytest.mark.soak
 def test_rule_is_cancelled_at_the_cost_at_which_kubernetes_cancels_it():
     schema = ruled(array(INT), "self.all(x, self.all(y, x + y >= 0))", message="m")
     assert errors(schema, [1] * 377) == []

@@ -96,7 +96,6 @@ def test_a_request_to_a_subresource_cannot_rewrite_the_managers(world):
     assert world.api("patch", WIDGETS, "default", "a", patch, **options)["metadata"]["managedFields"] == entries
 
 
-@pytest.mark.soak
 def test_openapi_follows_the_definitions(world, crd):
     registry = Registry([crd])
     document = orjson.loads(openapi.v3(PATH, registry).body)

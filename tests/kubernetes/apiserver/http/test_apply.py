@@ -94,7 +94,6 @@ def test_defaults_and_what_admission_adds_belong_to_nobody_who_applied(api: Clie
     assert made["spec"]["template"]["spec"]["restartPolicy"] == "Always"
 
 
-@pytest.mark.soak
 def test_components_are_recorded_only_where_a_record_is(db: None) -> None:
     world = World(members=1, workers=0)
     untold = world.api("create", "configmaps", "default", body=config_map("untold", data={"k": "1"}))

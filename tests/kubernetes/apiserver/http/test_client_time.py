@@ -105,7 +105,6 @@ def lease(renewed: str) -> dict[str, Any]:
     return {"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": {"name": "l"}, "spec": spec}
 
 
-@pytest.mark.soak
 def test_every_timestamp_of_every_resource_moves_with_the_offset():
     api = Api(running_pod(), 0)
     api.world.run(30)
@@ -167,7 +166,6 @@ def test_an_update_after_a_pause_changes_only_what_the_client_changed(api):
     assert api.get(POD)["status"]["conditions"][-1]["lastTransitionTime"] == gate["lastTransitionTime"]
 
 
-@pytest.mark.soak
 @offsets
 @pytest.mark.parametrize("source", [POD, PODS, "/api/v1/pods"])
 def test_patches_that_repeat_timestamps_from_before_a_pause_write_nothing(api, source):
@@ -212,7 +210,6 @@ def test_a_dry_run_differs_from_the_read_before_it_only_by_the_change(api):
     )
 
 
-@pytest.mark.soak
 @offsets
 def test_applying_the_same_timestamp_again_is_no_change_and_no_conflict_even_in_an_imported_copy(api):
     manifest = lease(micro_timestamp(api.now - 3.25))

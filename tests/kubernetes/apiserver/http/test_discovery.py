@@ -148,7 +148,6 @@ def test_openapi_references_lead_somewhere(api: Client) -> None:
         assert references(document, V3) <= set(document["components"]["schemas"]), path
 
 
-@pytest.mark.soak
 def test_openapi_operation_ids_are_unique(api: Client) -> None:
     paths = api.get("/openapi/v2").json["paths"]
     ids = [entry["operationId"] for path in paths.values() for entry in path.values() if isinstance(entry, dict)]

@@ -41,7 +41,6 @@ def test_deep_body_is_a_4xx_for_every_verb_and_type(api: Client, kind: str) -> N
                 assert 400 <= reply.code < 500, (method, levels, reply.body[:300])
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("levels", [DEPTH_MAX - 4, DEPTH_MAX, 700])
 @pytest.mark.parametrize("kind", ["json-patch", "merge-patch", "strategic-merge-patch", "apply-patch"])
 def test_free_form_parts_are_taken_or_refused_whole(api: Client, kind: str, levels: int) -> None:

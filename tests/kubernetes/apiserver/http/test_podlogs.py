@@ -73,7 +73,6 @@ def test_a_log_is_plain_text(get, query, expected):
     assert reply.header("content-type") == "text/plain"
 
 
-@pytest.mark.soak
 def test_lines_carry_their_time_when_asked(get):
     first = get("talker", "?timestamps=true").body.splitlines()[0]
     assert first.startswith(b"2026-01-01T00:00:0")

@@ -144,7 +144,6 @@ def test_health_is_a_metric_too(api: Client) -> None:
     assert b'kubernetes_healthcheck{name="etcd",type="livez"} 1' in api.get("/metrics/slis").body
 
 
-@pytest.mark.soak
 def test_openapi_is_served_as_a_file(api: Client) -> None:
     index = api.get("/openapi/v3")
     assert index.header("content-type") == "text/plain; charset=utf-8"

@@ -103,7 +103,6 @@ def test_an_etcd_timeout_takes_cluster_time(world, held_for, is_paused, expected
     assert (seconds, SERVER_BUSY in answer.message) == expected
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("lost", [0.02, 0.06, 0.9])
 def test_the_journal_never_shows_an_etcd_timeout_before_seven_seconds(world, lost):
     lose_quorum(world)

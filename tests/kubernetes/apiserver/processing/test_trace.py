@@ -53,7 +53,6 @@ REFUSED = {
 }  # fmt: skip
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("where", REFUSED)
 def test_a_refusal_is_told_at_the_stage_that_refused(world, where):
     request = Request(**{"namespace": "default", "user": ADMIN} | REFUSED[where](world))
@@ -82,7 +81,6 @@ UNSTORED = {
 }  # fmt: skip
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("name", UNSTORED)
 def test_etcd_has_a_line_only_where_it_was_asked_to_write(world, name):
     request = UNSTORED[name](world)

@@ -152,7 +152,6 @@ def test_exact_revision_is_read_back(team):
     assert len(listed(team, resourceVersion=version)["items"]) == 4
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("namespace", ["team", ""])
 def test_exact_revision_outlives_the_process_until_it_is_compacted(team, namespace):
     before = team.api("list", "configmaps", namespace)

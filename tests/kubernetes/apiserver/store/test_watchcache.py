@@ -86,7 +86,6 @@ def test_an_object_counts_in_the_window_until_its_deletion_has_left_it(world):
     assert all(event.size > MEGABYTE for event in list(world.host.server.cache.window)[-4:])
 
 
-@pytest.mark.soak
 def test_a_change_that_is_larger_than_the_window_is_told_to_who_is_up_to_date(world):
     cache = ApiServer(world.cluster.pk, world.clock.now, window_bytes=1000).cache
     began = cache.revision

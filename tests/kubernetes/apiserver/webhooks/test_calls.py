@@ -42,7 +42,6 @@ def test_validating_webhooks_run_in_parallel_until_their_timeout(timeout, policy
     assert is_stored or answer.message.endswith('?timeout=2s": context deadline exceeded')
 
 
-@pytest.mark.soak
 def test_mutating_webhooks_add_up_to_the_timeout_of_the_request():
     world = with_server()
     configure(world, *(hook(SLOW, name) for name in "abcdefg"), kind=MUTATING_WEBHOOKS)
@@ -64,7 +63,6 @@ def test_a_waiting_request_holds_up_neither_its_batch_nor_the_lock(monkeypatch):
     assert locked == [False]
 
 
-@pytest.mark.soak
 def test_a_controller_waits_for_the_webhook():
     world = with_server()
     webhook = hook(SLOW, resource="pods")
@@ -136,7 +134,6 @@ def test_a_fault_of_the_service_applies():
     assert error_of(world, creation()).endswith("the server is currently unable to handle the request")
 
 
-@pytest.mark.soak
 def test_in_the_kubeadm_layout_the_call_goes_through_the_cluster_ip():
     world = with_server("kubeadm")
     configure(world, hook("/configmaps"))

@@ -75,7 +75,6 @@ def test_a_disk_whose_class_retains_it_stays(world):
     assert volume["status"]["phase"] == "Released"
 
 
-@pytest.mark.soak
 @pytest.mark.django_db(transaction=True)
 def test_a_disk_for_many_nodes_is_refused(world):
     world.create(CLAIMS, make_claim(mode="ReadWriteMany", storageClassName="standard-immediate"))

@@ -69,7 +69,6 @@ def test_a_gateway_serves_the_workstation_and_pods(world, run):
         assert expected in run(secure)
 
 
-@pytest.mark.soak
 def test_steady_load_follows_the_weights_of_a_route(world, run):
     run("for name in old new; do kubectl run $name --image=nginx --port=80 --expose; done")
     run("kubectl create secret generic tls --from-literal=tls.crt=pem --from-literal=tls.key=pem")
@@ -82,7 +81,6 @@ def test_steady_load_follows_the_weights_of_a_route(world, run):
     assert [totals(world, name)[:2] for name in ("old", "new")] == [(900, 0), (100, 0)]
 
 
-@pytest.mark.soak
 def test_the_status_follows_the_objects_and_the_add_on_can_be_removed(world, run):
     def reasons():
         parents = world.get(HTTP_ROUTES, "default", "web")["status"]["parents"]

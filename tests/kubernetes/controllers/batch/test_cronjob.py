@@ -49,7 +49,6 @@ def test_a_job_comes_every_minute_and_is_followed_to_its_end(world):
     }
 
 
-@pytest.mark.soak
 def test_only_so_many_finished_jobs_are_kept(world):
     world.create(CRONS, cron_job(successfulJobsHistoryLimit=2))
     world.run(600)
@@ -80,7 +79,6 @@ def test_a_suspended_one_makes_no_jobs(world):
     assert jobs(world) == []
 
 
-@pytest.mark.soak
 def test_of_missed_times_only_the_latest_is_made_up_for(world):
     world.create(CRONS, cron_job(suspend=True))
     world.run(600)

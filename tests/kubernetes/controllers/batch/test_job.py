@@ -43,7 +43,6 @@ def container_status(restarts, exit_code=None):
     return facts | {"restartCount": restarts, "state": state, "lastState": {}}
 
 
-@pytest.mark.soak
 def test_a_job_runs_until_enough_pods_succeeded(stage):
     make_job(stage, completions=3, parallelism=2)
     assert len(working(stage)) == 2

@@ -65,7 +65,6 @@ def test_a_finished_pod_is_expected_but_not_healthy(stage):
     assert numbers(stage) == [3, 1, 1, 0]
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("spec", [{"maxUnavailable": 1}, {"minAvailable": "50%"}], ids=str)
 def test_the_finished_pod_of_a_job_does_not_block_evictions(stage, spec):
     template = {"metadata": {"labels": LABELS}, "spec": pod(restartPolicy="Never")["spec"]}

@@ -62,7 +62,6 @@ def ring(stage, size):
     return made
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("size", [2, 3, 7])
 def test_a_circle_of_owners_deleted_in_the_foreground_goes(stage, size):
     ring(stage, size)
@@ -159,7 +158,6 @@ def test_pods_without_an_owner_are_left_alone(stage):
     assert len(stage.pods()) == 1
 
 
-@pytest.mark.soak
 def test_five_hundred_pods_go_in_few_reconciles(stage):
     stage.create(DEPLOYMENTS, deployment(replicas=500))
     stage.run()

@@ -103,7 +103,6 @@ def test_what_has_finalizers_besides_pods_is_told_when_the_pods_are_gone(stage):
     )
 
 
-@pytest.mark.soak
 def test_the_end_of_a_namespace_is_not_worth_a_warning(caplog):
     world = World(workers=2)
     world.create("namespaces", {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "room"}})

@@ -48,7 +48,6 @@ def test_an_ended_pod_is_given_back(stage):
     assert used(stage) == {"pods": "0"}
 
 
-@pytest.mark.soak
 def test_a_replica_set_beyond_the_quota_says_why_and_goes_on_when_there_is_room(stage):
     make_quota(stage, pods="2")
     stage.create("replicasets.apps", replica_set(replicas=4))

@@ -169,7 +169,6 @@ def test_two_hundred_and_fifty_pods_are_three_slices_and_few_writes(stage):
     assert driven.writes < 12
 
 
-@pytest.mark.soak
 def test_one_pod_of_many_rewrites_one_slice(stage):
     stage.create("services", service())
     stage.create("deployments.apps", deployment(replicas=250))

@@ -118,7 +118,6 @@ def test_an_older_mirror_of_a_deleted_service_goes_with_its_endpoints(world):
         world.get("services", "default", "extdb")
 
 
-@pytest.mark.soak
 def test_subsets_with_the_same_ports_share_a_slice(world):
     subsets = [
         *endpoints("192.168.50.5", "192.168.50.6")["subsets"],

@@ -49,7 +49,6 @@ def test_a_pod_runs_when_its_volume_is_attached_and_the_node_says_both(world):
     assert (attachments(world), attached_to(node), mounted_on(node)) == ({}, [], [])
 
 
-@pytest.mark.soak
 def test_a_second_node_waits_and_is_told_who_has_the_volume(world):
     world.create("pods", using(node="worker-1"))
     world.run(10)
@@ -105,7 +104,6 @@ def lose_the_node(world):
     world.create("pods", using(node="worker-2"))
 
 
-@pytest.mark.soak
 def test_a_dead_node_holds_its_volume_for_six_minutes(world):
     lose_the_node(world)
     world.run(350)

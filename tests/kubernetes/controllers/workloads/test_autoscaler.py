@@ -57,7 +57,6 @@ def test_busy_pods_get_company_until_there_are_as_many_as_may_be(world):
     assert hpa["status"]["lastScaleTime"]
 
 
-@pytest.mark.soak
 def test_idle_pods_go_when_the_window_is_over(world):
     world.create("deployments.apps", make_deployment(4, ["sleep", "infinity"], MODEST))
     world.create(HPAS, make_hpa(least=2))
@@ -69,7 +68,6 @@ def test_idle_pods_go_when_the_window_is_over(world):
     assert said(world)[-1] == ("SuccessfulRescale", "New size: 2; reason: All metrics below target")
 
 
-@pytest.mark.soak
 def test_an_autoscaler_with_nothing_to_do_writes_nothing(world):
     world.create("deployments.apps", make_deployment(2, ["sleep", "infinity"], MODEST))
     world.create(HPAS, make_hpa(least=2))
@@ -200,7 +198,6 @@ def test_the_bounds_hold_at_once(world, replicas_now, then, why):
     assert said(world)[-1] == ("SuccessfulRescale", f"New size: {then}; reason: {why}")
 
 
-@pytest.mark.soak
 def test_two_autoscalers_of_the_same_pods_both_give_up(world):
     world.create("deployments.apps", make_deployment(resources=MODEST))
     world.create(HPAS, make_hpa())
@@ -212,7 +209,6 @@ def test_two_autoscalers_of_the_same_pods_both_give_up(world):
     assert replicas(world) == before
 
 
-@pytest.mark.soak
 def test_an_autoscaler_deleted_meanwhile_is_forgotten(world):
     world.create("deployments.apps", make_deployment(resources=MODEST))
     world.create(HPAS, make_hpa())

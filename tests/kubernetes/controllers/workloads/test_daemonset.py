@@ -118,7 +118,6 @@ def test_a_new_template_is_rolled_out_one_node_at_a_time():
     assert [each["revision"] for each in world.all("controllerrevisions.apps")] == [1, 2]
 
 
-@pytest.mark.soak
 def test_a_surge_never_leaves_a_node_without_its_pod():
     world = World(workers=3, profile="classroom")
     world.create(SETS, daemon_set(updateStrategy=rolling(maxSurge=1, maxUnavailable=0)))
@@ -147,7 +146,6 @@ def test_on_delete_waits_for_somebody_to_delete(world):
     assert status(world)["updatedNumberScheduled"] == 1
 
 
-@pytest.mark.soak
 def test_a_template_that_comes_back_gets_its_revision_back(world):
     world.create(SETS, daemon_set())
     world.run(10)
@@ -166,7 +164,6 @@ def test_deleting_the_set_leaves_nothing(world):
     assert world.all("pods") == world.all("controllerrevisions.apps") == []
 
 
-@pytest.mark.soak
 def test_a_surge_replaces_each_old_pod_when_its_successor_is_available(world):
     world.create(SETS, daemon_set(minReadySeconds=10, updateStrategy=rolling(maxSurge=1, maxUnavailable=0)))
     world.run(20)
@@ -178,7 +175,6 @@ def test_a_surge_replaces_each_old_pod_when_its_successor_is_available(world):
     assert updated == [0, 1, 2, 3]
 
 
-@pytest.mark.soak
 def test_a_new_template_resets_the_backoff_of_failed_pods(world):
     too_large = template(nodeName="worker-1")
     too_large["spec"]["containers"][0]["resources"] = {"requests": {"cpu": "1000"}}

@@ -139,7 +139,6 @@ def test_going_back_reuses_the_old_replica_set_under_a_new_revision(stage):
     assert annotations_of(stage.get(DEPLOYMENTS, "default", "web"))[REVISION] == "3"
 
 
-@pytest.mark.soak
 def test_history_beyond_its_limit_is_deleted(stage):
     stage.create(DEPLOYMENTS, deployment(replicas=1, revisionHistoryLimit=2))
     for minor in range(27, 33):

@@ -112,7 +112,6 @@ def test_five_hundred_replicas_come_in_few_reconciles(stage):
     assert driven.writes < 520
 
 
-@pytest.mark.soak
 def test_nothing_is_written_when_nothing_changed(stage):
     stage.create(SETS, replica_set(replicas=3))
     stage.settle()

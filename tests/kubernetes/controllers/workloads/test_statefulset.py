@@ -90,7 +90,6 @@ def test_scaling_down_takes_the_last_first(world):
     assert sorted(pods(world)) == ["web-0"]
 
 
-@pytest.mark.soak
 def test_a_new_template_goes_from_the_highest_ordinal_down(world):
     world.create(SETS, stateful_set())
     world.run(40)
@@ -107,7 +106,6 @@ def test_a_new_template_goes_from_the_highest_ordinal_down(world):
     assert found["currentReplicas"] == 3
 
 
-@pytest.mark.soak
 def test_below_the_partition_the_old_template_stays_even_for_a_lost_pod(world):
     strategy = {"type": "RollingUpdate", "rollingUpdate": {"partition": 2}}
     world.create(SETS, stateful_set(updateStrategy=strategy))

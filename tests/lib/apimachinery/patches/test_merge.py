@@ -33,7 +33,6 @@ VALUES = st.recursive(
 OBJECTS = st.dictionaries(st.text("abc", max_size=2), VALUES, max_size=4)
 
 
-@pytest.mark.soak
 @given(OBJECTS, OBJECTS)
 def test_merge_patch_is_idempotent(current, patch):
     once = merge.apply(current, patch)

@@ -109,7 +109,6 @@ def test_endless_calls_hit_a_stated_limit(shape):
     assert node.kernel.work_done < 50_000
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(("retries", "outcomes"), [(0, {200}), (10, {200, 508})])
 def test_retries_count_toward_the_limit_of_paths(retries, outcomes):
     node = new_node()

@@ -41,7 +41,6 @@ def test_throughput_never_exceeds_what_the_cpu_allows(seed):
     assert measure(node, server, 60).successes * 60 <= most * (60 + 5) + 1
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("seed", cases(3, 300))
 def test_littles_law_holds_for_clients_that_wait(seed):
     node, draw = new_node(), random.Random(seed)
@@ -69,7 +68,6 @@ def test_more_clients_get_no_more_throughput(tool, total, clients):
     assert node.now - start == pytest.approx(total / CAPACITY, rel=0.03)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("loops", sweep([1, 4, 20, 50], [4]))
 def test_shell_loops_agree_with_as_many_clients(loops):
     node = new_node()

@@ -155,7 +155,6 @@ def test_an_ingress_balances_the_requests_of_one_connection():
     assert all("served /x" in log_of(task) for task in tasks_of(world, "api"))
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("limit", [1, 10])
 def test_short_lived_connections_spread_evenly(limit):
     world = one_pod(f"keepalive_requests = {limit}")

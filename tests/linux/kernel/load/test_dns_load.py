@@ -86,7 +86,6 @@ def test_single_lookups_wait_in_the_queue_but_probes_do_not():
     assert "throttled at its CPU limit" in why(world, "service/kube-system/kube-dns")
 
 
-@pytest.mark.soak
 def test_clients_that_wait_slow_down_to_what_coredns_can_serve():
     world = with_web()
     run(world, f"{LIMIT}cpu=100m; sleep 20")
@@ -100,7 +99,6 @@ def test_a_kept_connection_needs_no_lookup():
     assert (arrivals(world, "web"), total(world, "arrivals")) == ([100], 0)
 
 
-@pytest.mark.soak
 def test_the_work_of_the_host_does_not_grow_with_the_rate():
     world, work = with_web(), []
     run(world, f"{LIMIT}cpu=100m,memory=1Gi; sleep 20")

@@ -37,7 +37,6 @@ def test_session_affinity_spreads_clients_and_keeps_each_on_one_pod():
     assert [rate % 10 for rate in rates] == [0, 0, 0]
 
 
-@pytest.mark.soak
 def test_all_replicas_get_equal_shares_after_scaling():
     world = clusters.after(clusters.two_tiers(), 10)
     for replicas in (7, 3, 8, 5):

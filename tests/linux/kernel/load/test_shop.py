@@ -98,7 +98,6 @@ def test_a_partial_fault_fails_its_share_in_every_second(verb, target, share):
         assert failing(world, seconds=1) == pytest.approx(share, abs=0.006)
 
 
-@pytest.mark.soak
 def test_a_deleted_dependency_fails_its_callers_and_their_logs_name_it():
     world = shop()
     service = world.api("delete", "services", "default", "catalog")
@@ -112,7 +111,6 @@ def test_a_deleted_dependency_fails_its_callers_and_their_logs_name_it():
     assert failing(world) == 0
 
 
-@pytest.mark.soak
 def test_the_ingress_tries_another_endpoint_after_a_refusal():
     world = shop()
     metadata = {"name": "idle", "namespace": "default", "labels": {"app": "storefront"}}

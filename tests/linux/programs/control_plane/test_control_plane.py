@@ -61,7 +61,6 @@ def test_a_bad_configuration_takes_the_api_down_and_shows_in_the_log(world, name
     assert run(world, "kubectl get nodes").startswith("The connection to the server 172.19.0.10:6443 was refused")
 
 
-@pytest.mark.soak
 def test_flags_act_or_say_that_they_do_not(world):
     edit(world, "kube-apiserver", "s/NodeRestriction/AlwaysPullImages,PodNodeSelector/; s/Node,RBAC/AlwaysAllow/", 2)
     edit(world, "kube-controller-manager", "s/tokencleaner/-deployment/", 30)
@@ -92,7 +91,6 @@ def test_a_serving_certificate_that_expires_stops_clients_until_it_is_renewed(wo
     assert "1/1     Running   0" in run(world, f"sleep 2; kubectl get pod -n kube-system kube-apiserver-{NODE}")
 
 
-@pytest.mark.soak
 def test_an_expired_kubeconfig_needs_a_restart_after_its_renewal(world):
     renew(world, "scheduler.conf", for_a_minute=True)
     restart(world, "kube-scheduler")
@@ -104,7 +102,6 @@ def test_an_expired_kubeconfig_needs_a_restart_after_its_renewal(world):
     assert "condition met" in run(world, "kubectl wait pod/web --for=condition=Ready --timeout=60s")
 
 
-@pytest.mark.soak
 def test_an_expired_peer_certificate_takes_a_member_and_its_api_server_out_after_a_restart():
     world = World(layout="kubeadm", workers=1)
     unready = "kubectl get pods -n kube-system --no-headers | grep 0/1 | cut -d' ' -f1"

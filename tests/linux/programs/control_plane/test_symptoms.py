@@ -78,7 +78,6 @@ def test_etcdctl_waits_only_for_the_member_with_the_slow_disk():
     assert took == pytest.approx([500, 0], abs=10)
 
 
-@pytest.mark.soak
 def test_an_expired_certificate_stops_a_component_only_when_it_reconnects():
     side = SimulatedControlPlane(expires="apiserver")
     world = side.world

@@ -80,7 +80,6 @@ def test_restore_three_members_from_one_copied_file():
     assert on_workstation(world, "kubectl create cm a") == ("configmap/a created\n", 0)
 
 
-@pytest.mark.soak
 def test_a_restore_of_one_member_ends_a_lost_quorum_and_shuts_the_old_members_out():
     world = backed_up(3)
     for number in (2, 3):
@@ -94,7 +93,6 @@ def test_a_restore_of_one_member_ends_a_lost_quorum_and_shuts_the_old_members_ou
     assert "cluster ID mismatch" in etcd_log(world, 2)
 
 
-@pytest.mark.soak
 def test_an_empty_directory_starts_an_empty_cluster_and_the_old_one_still_has_the_objects():
     world = backed_up(1)
     start_from(world, "/var/lib/mistyped")

@@ -102,7 +102,6 @@ def test_a_slow_disk_shows_in_the_health_check():
     assert "is unhealthy" in with_credentials(world, "etcdctl endpoint health --command-timeout 200ms").output
 
 
-@pytest.mark.soak
 def test_without_a_quorum_a_member_serves_only_what_it_knows_itself():
     world = etcd_world(3)
     for target in ("etcd-1", "etcd-2"):
@@ -159,7 +158,6 @@ def test_replace_a_member_that_lost_its_disk():
     assert on_workstation(world, "kubectl create cm a") == ("configmap/a created\n", 0)
 
 
-@pytest.mark.soak
 def test_a_removed_member_exits_and_cannot_start_from_its_data():
     world = etcd_world(3)
     succeed(world, f"etcdctl member remove {SECOND}")
@@ -169,7 +167,6 @@ def test_a_removed_member_exits_and_cannot_start_from_its_data():
     assert group_status(world.cluster.pk)["total"] == 2
 
 
-@pytest.mark.soak
 @pytest.mark.django_db(transaction=True)
 def test_the_fault_wipe_does_not_repair_a_member_in_this_layout(client):
     world = etcd_world(3)

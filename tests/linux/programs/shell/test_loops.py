@@ -31,7 +31,6 @@ def variables(box):
     return [each.state.get("variables") for each in box.task.state.processes]
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("seed", cases(2, len(LAZY)))
 def test_a_lazy_loop_ends_in_the_same_state_however_it_is_observed(seed, monkeypatch):
     draw, results = random.Random(seed), []

@@ -217,7 +217,6 @@ PIECES = [
 ]
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(("image", "shell"), [("busybox", "sh"), ("debian", "sh"), ("debian", "bash")])
 @pytest.mark.parametrize("count", [400, in_soak(30_000)])
 def test_random_text_never_causes_an_internal_error(image, shell, count):

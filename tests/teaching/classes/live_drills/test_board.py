@@ -124,7 +124,6 @@ def test_late_counts_are_not_missing(start):
     assert (after.status, after.failed) == (Status.RESTORED, before.failed)
 
 
-@pytest.mark.soak
 def test_a_slow_process_neither_counts_twice_nor_replaces_a_newer_series(start):
     clusters = start()
     clusters.run_to(20)
@@ -188,7 +187,6 @@ def test_the_writes_of_an_exercises_own_workload_are_no_changes(start):
     assert clusters.board().rows[0].changes == []
 
 
-@pytest.mark.soak
 def test_a_drill_without_users_shows_progress(start):
     clusters = start("service-unreachable", teams=2)
     clusters.run_to(15)

@@ -45,7 +45,6 @@ def uploaded_drill():
     return {f"own-drill/{path.name}": path.read_bytes() for path in folder.iterdir() if path.is_file()}
 
 
-@pytest.mark.soak
 def test_one_form_on_teach_leads_to_the_live_console_also_if_it_is_sent_twice():
     teacher = login("teacher")
     assert f'action="{NEW}"' in teacher.get("/class/").text
@@ -59,7 +58,6 @@ def test_one_form_on_teach_leads_to_the_live_console_also_if_it_is_sent_twice():
     assert live.course.acts == 1
 
 
-@pytest.mark.soak
 def test_the_list_has_the_outages_first_and_only_drills_that_the_instructor_can_run():
     owner, other = login("owner"), login("other")
     assert upload(owner, uploaded_drill()).status_code == 302
@@ -171,7 +169,6 @@ def test_a_refresh_reloads_the_page_only_when_its_controls_change():
     assert room.teacher.get(address, headers=HTMX)["HX-Refresh"]
 
 
-@pytest.mark.soak
 def test_a_row_shows_a_passed_check_while_requests_fail():
     room = LiveRoom(students=1)
     clusters = LiveClusters(room)

@@ -137,7 +137,6 @@ def test_an_interrupted_finish_keeps_the_poll_and_the_solution_as_they_were(debr
     assert room.live.poll.votes.count() == 1
 
 
-@pytest.mark.soak
 def test_the_poll_works_in_a_class_with_all_its_questions_and_an_open_one(debriefing):
     room = debriefing()
     course = room.room.course

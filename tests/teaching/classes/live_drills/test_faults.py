@@ -67,7 +67,6 @@ def pages_of(room, team):
     return {url: each.text for url, each in responses.items()} | {"feed": orjson.dumps(feed, default=list).decode()}
 
 
-@pytest.mark.soak
 def test_the_list_has_the_targets_that_affect_users_first(room):
     values = re.findall(r'<option value="([a-z][^"]+ [^"]+)"', room.teacher.get(f"{room.base}live/faults/form").text)
     assert values[0] == KILL
@@ -124,7 +123,6 @@ def test_a_driver_that_starts_later_finds_the_fault(room):
     assert fault_times(room, 1) == [("kill", added_faults(room.live)[0].seconds)]
 
 
-@pytest.mark.soak
 def test_the_console_names_a_team_that_lacks_the_target(room, clusters):
     clusters.kubectl(2, "delete service router")
     add(room, LOAD)
@@ -141,7 +139,6 @@ def test_a_fault_does_not_move_to_a_teams_service_of_the_same_name(room, cluster
     assert "Skipped Team 2: the target does not exist." in status(room)
 
 
-@pytest.mark.soak
 def test_load_ends_although_the_team_has_deleted_its_service(room, clusters):
     add(room, LOAD)
     clusters.run_to(5, teams=[1])

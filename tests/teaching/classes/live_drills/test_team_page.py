@@ -85,7 +85,6 @@ def test_no_page_of_a_team_offers_what_only_the_instructor_does():
         assert [each for each in NOT_FOR_TEAMS if each in page] == []
 
 
-@pytest.mark.soak
 def test_a_teams_page_shows_a_new_recovery_word():
     room = LiveRoom(students=1)
     student, step = room.students[1], f"{lab_of(room, 1)}step"
@@ -96,7 +95,6 @@ def test_a_teams_page_shows_a_new_recovery_word():
     assert room.enrollment(1).word in student.get(step, headers={"If-None-Match": cached}).text
 
 
-@pytest.mark.soak
 def test_the_text_view_announces_a_pause_and_the_end():
     room = LiveRoom(students=1)
 
@@ -110,7 +108,6 @@ def test_the_text_view_announces_a_pause_and_the_end():
     assert "The live drill has ended" in tables()
 
 
-@pytest.mark.soak
 def test_the_page_follows_a_pause_a_move_and_the_debrief():
     room = LiveRoom(students=3)
     student, step = room.students[1], f"{lab_of(room, 2)}step"
@@ -145,7 +142,6 @@ def test_the_page_follows_a_pause_a_move_and_the_debrief():
     assert student.get("/").url == "/me/labs/"
 
 
-@pytest.mark.soak
 def test_the_last_step_of_the_debrief_stops_sending_students_to_the_projector():
     room = LiveRoom(students=1)
     lifecycle.end(room.live)

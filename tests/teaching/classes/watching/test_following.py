@@ -104,7 +104,6 @@ def test_an_assistant_gets_masked_commands_and_no_output_and_cannot_project(work
     assert browser.post(f"{work.address}project").status_code == 403
 
 
-@pytest.mark.soak
 def test_an_assistants_console_does_not_read_the_secrets_on_each_refresh(work, wall_clock):
     cluster = Cluster.objects.get()
     add_command(f"login {PASSWORD}", 1)
@@ -123,7 +122,6 @@ def test_an_assistants_console_does_not_read_the_secrets_on_each_refresh(work, w
     assert last_failed() == "login •••"
 
 
-@pytest.mark.soak
 def test_the_student_sees_who_is_following_now(work, wall_clock):
     assert "following" not in work.browser.get(work.status).text
     work.teacher.get(f"{work.address}follow/")
@@ -256,7 +254,6 @@ def test_a_terminal_without_a_name_does_not_show_it_in_a_command(work):
     assert "pod/ada-test created" in work.room()
 
 
-@pytest.mark.soak
 def test_the_room_gets_the_view_of_the_diagram_that_the_student_has(work):
     work.ask()
     work.answer("unnamed", level="application")

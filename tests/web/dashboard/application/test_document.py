@@ -176,7 +176,6 @@ def test_a_failed_node_adds_no_owners_to_the_overview(world):
     assert not [edge for edge in document.edges if edge.source in tones and edge.target in tones]
 
 
-@pytest.mark.soak
 def test_a_rollout_shows_both_replicasets(world):
     kubectl(world, "set image deployment/web nginx=nginx:1.72")
     run(world, 20)

@@ -225,7 +225,6 @@ def test_a_claim_fills_with_its_files():
     assert [mark.text for mark in marks(world, "claim/default/data#storage")] == ["50 % in use"]
 
 
-@pytest.mark.soak
 def test_a_throttled_pod_shows_its_last_sample():
     world = shop()
     failures.throttling(world)

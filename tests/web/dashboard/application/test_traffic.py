@@ -67,7 +67,6 @@ def test_exercises_and_recordings_get_no_causes() -> None:
         assert not [text for text in ("wbe", "list pods", CONFIGURED_HOST) if text in repr(document)]
 
 
-@pytest.mark.soak
 def test_a_request_takes_one_of_the_rules_and_the_next_can_take_another() -> None:
     view, request, picked = view_of(failing_clients()), "pod/default/good,service/default/web,,1", set()
     for _ in range(6):
@@ -81,7 +80,6 @@ def test_a_request_takes_one_of_the_rules_and_the_next_can_take_another() -> Non
     assert len(picked) > 1
 
 
-@pytest.mark.soak
 def test_a_request_to_a_service_without_callers_starts_in_its_namespace() -> None:
     world = failing_clients()
     kubectl(world, "create namespace other")
@@ -195,7 +193,6 @@ def test_request_to_a_cluster_ip_needs_no_lookup() -> None:
     assert by_address.cards[0].request == f"pod/default/good,{address},80,2"
 
 
-@pytest.mark.soak
 def test_a_steady_rate_stays_exact_while_the_pods_change() -> None:
     world = World("demo", members=1, workers=2)
     kubectl(world, "create deployment web --image=nginx:1.27")

@@ -59,7 +59,6 @@ def test_lanes_agree_with_the_diagram(world, client):
             assert states[f"member/{member['name']}"] == expected, at
 
 
-@pytest.mark.soak
 def test_request_chart_agrees_with_the_timeline(world, client):
     chart = client.get(URL, {"from": 0}).json()["charts"][0]
     failed = sum(row[2] for row in client.get("/clusters/demo/timeline.json").json()["traffic"][chart["owner"]])
@@ -67,7 +66,6 @@ def test_request_chart_agrees_with_the_timeline(world, client):
     assert sum((end - start) * rate for start, end, _, rate in chart["points"]) == pytest.approx(failed, abs=0.1)
 
 
-@pytest.mark.soak
 def test_cpu_chart_agrees_with_the_panel(world, client):
     (chart,) = (each for each in client.get(URL, {"from": 0}).json()["charts"] if each["metric"] == "cpu")
     entries = usage_between(world.cluster.pk, START, world.now)
@@ -77,7 +75,6 @@ def test_cpu_chart_agrees_with_the_panel(world, client):
         assert [cpu for start, _, cpu, _ in chart["points"] if start <= time - START + 0.01][-1] == totals.cpu
 
 
-@pytest.mark.soak
 def test_change_has_its_diff_and_its_effects(world, client):
     history = client.get(URL, {"from": ROLLOUT - 1, "to": ROLLOUT + 20}).json()
     edit = lane_of(history, "Deployment", "web")["changes"][1]["revision"]
@@ -88,7 +85,6 @@ def test_change_has_its_diff_and_its_effects(world, client):
     assert client.get(URL, {"revision": rotation}).json() == {str(rotation): [["data.password", "•••", "•••"]]}
 
 
-@pytest.mark.soak
 def test_partition_has_a_lane_until_it_heals(world, client):
     inject(world, "partition", "node/worker-1", "apiserver")
     inject(world, "heal", "node/worker-1")
@@ -96,7 +92,6 @@ def test_partition_has_a_lane_until_it_heals(world, client):
     assert (lane["node"], [change["tone"] for change in lane["changes"]]) == ("worker-1", ["bad", ""])
 
 
-@pytest.mark.soak
 def test_deletion_of_a_lease_is_no_heartbeat(world, client):
     world.api("delete", "leases.coordination.k8s.io", "kube-node-lease", "worker-2")
     world.run(5)
@@ -112,7 +107,6 @@ def test_hidden_component_has_no_lane_and_no_marker(world, client, start):
     assert "worker-2 was killed" not in response.text
 
 
-@pytest.mark.soak
 def test_over_the_limit_each_kind_keeps_a_lane(world, client, monkeypatch):
     monkeypatch.setattr(objects, "OBJECTS_MAX", 6)
     history = client.get(URL, {"from": ROLLOUT - 1, "to": ROLLOUT + 20}).json()

@@ -177,7 +177,6 @@ def test_what_is_forgotten_is_said_to_be() -> None:
             read(world, subject)
 
 
-@pytest.mark.soak
 def test_each_row_can_be_played_and_opens_its_proof(client: Client) -> None:
     shop()
     page = client.get(f"/clusters/test/inspect/follow/{SHOP}").content.decode()

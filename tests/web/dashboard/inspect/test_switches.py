@@ -28,12 +28,10 @@ def test_the_panels_offer_to_disable_and_then_to_enable(client, layout):
     assert "The job controller is disabled" in page(client, world, "text/")
 
 
-@pytest.mark.soak
 def test_a_controller_of_the_cloud_has_no_such_button(client):
     assert 'data-verb="disable"' not in page(client, web_world(), "inspect/controller/csi-attacher")
 
 
-@pytest.mark.soak
 def test_the_panel_of_a_role_has_no_button_that_would_be_refused(client):
     world = web_world()
     do(world, "take-over scheduler")

@@ -202,7 +202,6 @@ def wanted(kind: str, group: str, **spec: Any) -> Obj:
     }
 
 
-@pytest.mark.soak
 def test_every_kind_of_workload_is_listed_and_says_what_it_lacks(client: Client) -> None:
     world = working_world("lab")
     world.create("daemonsets.apps", wanted("DaemonSet", "apps/v1"))

@@ -75,7 +75,6 @@ def labels(shown: Shown) -> list[str]:
     return [message["text"] for message in shown["messages"]]
 
 
-@pytest.mark.soak
 def test_a_write_is_followed_from_the_user_to_the_rules_on_each_node() -> None:
     user, rollout, replicas, scheduling, *rest = followed(moment_of(with_shop()))
     assert caption(user) == ["The client kubernetes-admin", None, None, "Created Deployment shop"]
@@ -96,7 +95,6 @@ def test_a_write_is_followed_from_the_user_to_the_rules_on_each_node() -> None:
     assert labels(rest[-1]) == ["watch: EndpointSlice modified"]
 
 
-@pytest.mark.soak
 def test_the_tree_and_the_snapshot_hold_the_objects_of_that_reconciliation() -> None:
     trace = followed(moment_of(with_shop()), has_snapshot=True)[:4]
     trees = [[(row["depth"], row["kind"], row["fact"]) for row in each["stored"]["rows"]] for each in trace]
@@ -110,7 +108,6 @@ def test_the_tree_and_the_snapshot_hold_the_objects_of_that_reconciliation() -> 
         )
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("watched", [True, False])
 def test_a_kubelet_is_woken_by_the_binding_only_once(watched: bool) -> None:
     trace = followed(moment_of(with_shop(1, watched=watched)))
@@ -196,7 +193,6 @@ def test_a_step_of_a_running_clock_pauses_it_and_appears_in_the_text_view(client
     assert (after.revision, after.clock_base) == (before.revision, before.clock_base)
 
 
-@pytest.mark.soak
 def test_a_long_list_is_folded_and_a_deleted_object_leaves_the_tree() -> None:
     world = with_shop(20)
     victim = world.all("pods", "default")[-1]["metadata"]["name"]
