@@ -171,7 +171,6 @@ def test_a_corrected_upload_has_no_waiver():
     assert STEP_NOTICE not in work.browser.get(work.open()).text
 
 
-@pytest.mark.soak
 def test_a_broken_upload_that_is_assigned_after_the_upgrade_is_waived():
     upload_lab(LESSON)
     upgrade()

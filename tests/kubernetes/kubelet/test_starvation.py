@@ -178,7 +178,6 @@ def test_a_kubeadm_worker_starves_and_recovers():
     assert readiness(play(world, "delete deployment leak", 70)) == ["True", "True"]
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(("replicas", "limit", "starves"), [(1, 4, False), (2, 4, True), (1, 500, True), (25, 4, True)])
 def test_only_cpu_limits_that_fit_keep_the_node_ready(replicas, limit, starves):
     resources = f"{{requests: {{cpu: 100m}}, limits: {{cpu: {limit}}}}}"

@@ -36,7 +36,6 @@ def test_a_server_error_is_no_lost_connection(machine, blank, request_path, quer
         blank.unroute_all()
 
 
-@pytest.mark.soak
 def test_the_diagram_draws_a_placeholder_of_each_kind(machine, blank):
     def with_placeholders(route):
         snapshot = route.fetch().json()

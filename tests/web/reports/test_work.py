@@ -37,7 +37,6 @@ def test_a_replay_has_the_failures_of_its_row_and_no_secret():
         assert value not in payload + html(report)
 
 
-@pytest.mark.soak
 def test_a_replay_starts_with_the_history_if_the_baseline_ends_on_a_heartbeat(monkeypatch):
     state = Runner.state
 

@@ -247,7 +247,6 @@ def test_the_kind_of_a_custom_resource_names_no_student(debriefing):
     assert "zelda" not in page.lower()
 
 
-@pytest.mark.soak
 def test_the_results_count_the_same_requests_for_all_teams_and_no_more_failures(debriefing):
     room = debriefing(OUTAGE)
     room.clusters.run_to(20)
