@@ -39,7 +39,6 @@ def test_a_lab_starts_with_few_requests_and_stores_the_deferred_parts_afterward(
     assert [text for text in reads if text.endswith(".md")]
 
 
-@pytest.mark.soak
 def test_a_deferred_part_is_verified(tab, host):
     part = deferred_part_of(host.folder, "README.md")
     host.replaced[part] = (host.folder / part).read_bytes()[:-1]

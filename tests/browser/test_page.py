@@ -355,7 +355,6 @@ def test_a_resilience_report_runs_to_its_end(tab):
     expect(tab.frame.get_by_role("link", name="Save as HTML")).to_be_visible()
 
 
-@pytest.mark.soak
 def test_a_broken_cache_is_replaced_and_a_visitor_can_start_again(tab):
     tab.page.goto("#/glossary/")
     tab.frame.locator("a.brand").wait_for()

@@ -96,7 +96,6 @@ def test_a_reminder_leads_to_an_export_that_another_browser_imports(tab, host, b
         other.expect_note()
 
 
-@pytest.mark.soak
 def test_a_second_visit_needs_no_network(tab, host):
     tab.page.goto(LAB)
     tab.expect_step(FIRST_STEP)

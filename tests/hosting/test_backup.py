@@ -223,7 +223,6 @@ def test_restore_that_cannot_finish_changes_nothing(data, backup, monkeypatch):
     assert (state_of(data), leftovers(data)) == (before, [])
 
 
-@pytest.mark.soak
 def test_backup_with_an_older_database_is_migrated(data, backup, tmp_path):
     with closing(sqlite3.connect(tmp_path / "old")) as old:
         old.executescript(lzma.decompress((FIXTURES / "6d0b96d3.sql.xz").read_bytes()).decode())

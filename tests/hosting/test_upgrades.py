@@ -66,7 +66,7 @@ print(schema.is_migrated(), any(each["foreign_key"] for each in constraints))
 WAIT_SECONDS = 3  # in which a process that took no lock would reach the step
 
 
-@pytest.fixture(params=["sqlite", pytest.param("postgresql", marks=[pytest.mark.system, pytest.mark.soak])])
+@pytest.fixture(params=["sqlite", pytest.param("postgresql", marks=pytest.mark.system)])
 def environment(request: pytest.FixtureRequest) -> Iterator[dict[str, str]]:
     with ExitStack() as stack:
         machine = Machine()

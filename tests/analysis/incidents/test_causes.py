@@ -28,7 +28,7 @@ def release(world: World, name: str) -> None:
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("name", [in_soak("storefront"), "payments"])
+@pytest.mark.parametrize("name", ["storefront", "payments"])
 def test_a_bad_release_is_named_with_its_diff_among_later_changes(name):
     world = shop()
     time = world.now
@@ -54,14 +54,14 @@ def test_a_bad_release_is_named_with_its_diff_among_later_changes(name):
     ("failure", "cause"),
     [
         (failures.throttling, "update Deployment catalog"),
-        in_soak(failures.noisy_neighbor, "create Pod hog-"),
-        in_soak(failures.slow_dependency, "update Deployment payments"),
-        in_soak(failures.retry_storm, "load Service catalog"),
-        in_soak(failures.deleted_service, "delete Service catalog"),
+        (failures.noisy_neighbor, "create Pod hog-"),
+        (failures.slow_dependency, "update Deployment payments"),
+        (failures.retry_storm, "load Service catalog"),
+        (failures.deleted_service, "delete Service catalog"),
         (failures.blocked, "create NetworkPolicy deny-all"),
-        in_soak(failures.failing_dns, "fault Service catalog"),
-        in_soak(failures.autoscaler_at_maximum, "load Service catalog"),
-        in_soak(failures.liveness_probe, "load Service catalog"),
+        (failures.failing_dns, "fault Service catalog"),
+        (failures.autoscaler_at_maximum, "load Service catalog"),
+        (failures.liveness_probe, "load Service catalog"),
     ],
 )
 def test_a_failure_of_the_shop_is_one_incident(failure, cause):

@@ -39,12 +39,12 @@ def crashing(world: World) -> None:
     "failure",
     [
         "kill node/worker-2",
-        in_soak("kill kubelet/worker-2"),
-        in_soak("fail-http service/default/storefront 0.5%"),
-        in_soak(crashing),
-        in_soak(failures.throttling),
-        in_soak(failures.no_endpoints),
-        in_soak(failures.blocked),
+        "kill kubelet/worker-2",
+        "fail-http service/default/storefront 0.5%",
+        crashing,
+        failures.throttling,
+        failures.no_endpoints,
+        failures.blocked,
     ],
 )
 def test_red_is_what_the_incidents_call_broken(failure):

@@ -146,7 +146,6 @@ def test_workloads_that_lack_the_same_thing_are_one_incident(what):
     ]
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("names", [in_soak("ab"), "abc"])
 def test_autoscalers_of_one_workload_are_one_incident_in_plain_words(names):
     world = web_cluster()

@@ -48,7 +48,6 @@ def test_the_pauses_of_a_client_do_not_end_an_outage(pause):
         assert time <= incident.since <= time + pause + 2
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
     ("command", "bad", "good"), [(SELECTOR, "typo", "wiki"), in_soak(PORT, 81, 80), in_soak(SCALE, 0, 1)]
 )

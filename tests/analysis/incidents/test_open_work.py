@@ -50,7 +50,6 @@ def set_endpoints(world, endpoints):
     world.run(20)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
     ("layout", "flag", "remedy"),
     [
@@ -89,7 +88,7 @@ def test_an_object_that_waits_for_a_disabled_controller_has_that_cause():
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("members", [1, in_soak(3)])
+@pytest.mark.parametrize("members", [1, 3])
 def test_the_restart_of_a_static_pod_is_no_problem(members):
     world = web_world("kubeadm", members, "realistic")
     for verb in ("take-over", "hand-back"):

@@ -123,7 +123,6 @@ def test_a_failing_workload_is_not_scaled_to_zero():
     assert_refused(world, "stop Deployment app")
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
     ("resource", "namespace"), [in_soak("pods", "team"), in_soak("configmaps", "team"), ("namespaces", "")]
 )

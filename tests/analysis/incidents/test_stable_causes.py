@@ -13,7 +13,6 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.answer import Clause
 from tests.support.analysis.why.outlook import inject
 from tests.support.linux.kernel.load.shop import shop
-from tests.support.soak import in_soak
 from tests.support.terminal.kubectl.virtual import run_kubectl
 from tests.support.traffic.clusters import kubectl, view_of
 from tests.support.world import World
@@ -150,7 +149,7 @@ def namespace_of(incident: Incident) -> str:
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("cases", [in_soak(NEW), CHANGED, in_soak(CALLS)], ids=["new", "changed", "calls"])
+@pytest.mark.parametrize("cases", [NEW, CHANGED, CALLS], ids=["new", "changed", "calls"])
 def test_each_moment_has_the_same_incident_in_any_wording(cases, monkeypatch):
     world, start = play(cases)
     found, ids = defaultdict(set), defaultdict(set)

@@ -289,7 +289,6 @@ def test_ordinary_work_raises_no_incident_and_computes_no_gaps(line):
             world.run(1)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
     ("name", "expected"),
     [

@@ -44,7 +44,7 @@ def test_the_generator_covers_every_kind():
     assert {mark["kind"] for mark in MISTAKES.values()} == TABLE.keys() - NEVER_BROKEN
 
 
-@pytest.mark.parametrize("mistake", sweep(MISTAKES, checked=list(FIRST_OF_EACH_KIND.values())[::2]))
+@pytest.mark.parametrize("mistake", sweep(MISTAKES, checked=FIRST_OF_EACH_KIND.values()))
 def test_a_mistake_breaks_its_kind_and_shows_both_ends(mistake):
     kind, wrong = mistake.split()
     broken = [each for each in references(application(mistake)) if each.state == State.BROKEN]
@@ -56,7 +56,6 @@ def test_a_mistake_breaks_its_kind_and_shows_both_ends(mistake):
             assert each.message != each.reason
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
     ("name", "layout"), [*((each.slug, "managed") for each in gallery.all_starts()), in_soak("guestbook", "kubeadm")]
 )

@@ -63,10 +63,10 @@ def test_three_graceful_replicas_fail_only_until_a_dead_pod_is_noticed():
     ("fault", "objects"),
     [
         ("drain", [workload("db", container={}), service("db")]),
-        in_soak("drain", [workload("db", container={})]),
-        in_soak("rollout", [workload("db", container={}, strategy={"type": "Recreate"})]),
-        in_soak("rollout", [workload("db", "StatefulSet", serviceName="db"), service("db", clusterIP="None")]),
-        in_soak("rollout", [workload("db", "DaemonSet")]),
+        ("drain", [workload("db", container={})]),
+        ("rollout", [workload("db", container={}, strategy={"type": "Recreate"})]),
+        ("rollout", [workload("db", "StatefulSet", serviceName="db"), service("db", clusterIP="None")]),
+        ("rollout", [workload("db", "DaemonSet")]),
     ],
     ids=["service", "worker", "recreate", "headless", "daemonset"],
 )
@@ -234,7 +234,6 @@ CLEARING = admission_policy(
 WITHOUT_ROOM = workload("web", container={"ports": [{"containerPort": 8080, "hostPort": 8080}]}, replicas=3)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
     "objects", [[WITHOUT_ROOM, service("web")], in_soak(WEB + CLEARING)], ids=["pending", "mutated"]
 )

@@ -73,7 +73,6 @@ def test_two_members_lose_their_majority_and_their_requests():
     assert (row.figures.is_ongoing, row.figures.outage_share, measured.workloads[MEMBERS].outage_share) == (True, 1, 1)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
     ("image", "replicas", "verdict"),
     [
@@ -91,9 +90,8 @@ def test_the_rollout_of_a_replicated_stateful_set(image, replicas, verdict):
     assert row.verdict == verdict
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
-    ("fault", "path", "lost"), [in_soak("rollout", "/data", (DB,)), ("crash", "/data", ()), ("crash", "/tmp", (DB,))]
+    ("fault", "path", "lost"), [("rollout", "/data", (DB,)), ("crash", "/data", ()), ("crash", "/tmp", (DB,))]
 )
 def test_an_empty_dir_outlasts_a_container_but_not_its_pod(fault, path, lost):
     container = GRACEFUL | {"image": "acme/postgres:1", "volumeMounts": [{"name": "v", "mountPath": path}]}
@@ -138,7 +136,6 @@ def test_an_assumed_call_decides_only_the_loss_of_a_dependency(fault, verdict, f
     assert (row.verdict, row.figures.failed) == (verdict, pytest.approx(failed, rel=0.02))
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
     ("others", "services"),
     [

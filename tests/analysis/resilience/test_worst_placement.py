@@ -43,7 +43,6 @@ def placement(runner):
     return Counter(node_of(pod) for pod in runner.all("pods", "default") if is_ready(pod))
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
     ("container", "pod", "target", "assumptions"),
     [
@@ -93,7 +92,7 @@ def test_a_live_cluster_is_packed_and_then_schedules_normally():
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize(("available", "verdict"), [in_soak(0, "failed"), in_soak(1, "survived"), (2, "blocked")])
+@pytest.mark.parametrize(("available", "verdict"), [(0, "failed"), (1, "survived"), (2, "blocked")])
 def test_only_a_budget_protects_slow_replicas_from_an_upgrade(available, verdict):
     spec = {"minAvailable": available, "selector": {"matchLabels": {"app": "web"}}}
     budget = manifest("PodDisruptionBudget", "web", "policy/v1", spec=spec) if available else ""

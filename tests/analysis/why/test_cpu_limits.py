@@ -29,7 +29,6 @@ def limit(cpu):
     return {"requests": {"cpu": "10m"}, "limits": {"cpu": cpu}}
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("probe", ["livenessProbe", in_soak("startupProbe")])
 def test_a_probe_kills_a_start_that_a_lower_limit_has_slowed(probe):
     probes = {name: {"tcpSocket": {"port": 80}} for name in (probe, "readinessProbe")}

@@ -183,8 +183,11 @@ CASES = {
     ),
 }
 
-# One case for each harm: a wider permission, a copied key, another claim's data, hidden data, and a leaked Secret.
+# Cases of each harm: a wider permission, a copied key, another claim's data, hidden data, and a leaked Secret.
 CHECKED = [
+    "role that can run commands",
+    "password for another server",
+    "password of a server in another namespace",
     "administrator's binding for default",
     "private key of another namespace",
     "volume of an earlier claim",

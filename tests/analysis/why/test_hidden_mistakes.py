@@ -107,7 +107,6 @@ def test_the_story_names_the_mistake(steps, right, wrong):
     assert wrong not in text
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
     ("steps", "command", "times", "part"),
     [
@@ -171,7 +170,6 @@ def test_a_policy_that_drops_the_first_call_is_the_cause(port, pause, origin):
     assert view.now - incident.since > 100
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(("port", "origin"), [(80, Origin.CHANGE), in_soak(81, Origin.NEW)])
 def test_an_idle_service_has_worked_only_if_an_earlier_port_is_open(port, origin):
     patch = """patch svc web -p '{"spec":{"ports":[{"port":80,"targetPort":82}]}}'"""

@@ -110,7 +110,6 @@ def test_a_typed_call_opens_only_what_was_meant_for_it(name: str) -> None:
     assert can_have_fix(view, CALL) == has_edit
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
     ("verbs", "command", "has_edit"),
     [

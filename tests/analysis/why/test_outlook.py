@@ -46,7 +46,6 @@ def test_each_timer_of_a_node_failure_fires_when_the_line_says():
     assert "skip_to" not in past
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
     ("faults", "expected"),
     [
@@ -79,7 +78,6 @@ def test_the_line_names_the_most_urgent_fault(faults, expected):
     assert expected in line(world)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
     ("container", "cause"),
     [

@@ -20,7 +20,7 @@ from tests.support.analysis.why.asked import told
 from tests.support.builders import make_pod, make_service
 from tests.support.kubernetes.controllers.workloads.autoscalers import MODEST, make_deployment, make_hpa
 from tests.support.simulator.engine.random_faults import break_something
-from tests.support.soak import cases, sweep
+from tests.support.soak import sweep
 from tests.support.volumes import make_claim, make_class
 from tests.support.web.dashboard.demo import moment_of, working_world
 from tests.support.world import World
@@ -343,7 +343,7 @@ def test_every_link_of_a_broken_cluster_opens_a_panel(client: Client, wall_clock
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("seed", cases(1, 20))
+@pytest.mark.parametrize("seed", range(20))
 def test_whatever_breaks_can_be_asked_about(seed: int) -> None:
     draw, world = random.Random(seed), working_world(members=3, workers=3)
     broken(world)

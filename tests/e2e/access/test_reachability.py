@@ -84,7 +84,6 @@ def network_of(policies, peers):
     return Network(nodes, pods, objects=ListedObjects(lambda resource: lists.get(resource, ())), servers=servers)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("seed", cases(15, 300))
 def test_a_packet_arrives_exactly_on_the_computed_ports(seed):
     random = Random(seed)

@@ -4,7 +4,6 @@ import pytest
 
 from tests.support.gaps.cases import drawn_cases, play
 from tests.support.gaps.feed import snapshot_of
-from tests.support.soak import cases, in_soak
 from tests.support.web.dashboard.drawn_gaps import drawn_gaps
 
 pytestmark = [pytest.mark.system, pytest.mark.django_db]
@@ -13,8 +12,8 @@ REGIONS = {"controller-manager": "workloads", "scheduler": "control-plane", "kub
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("layout", ["managed", in_soak("kubeadm")])
-@pytest.mark.parametrize("seed", cases(1, 40))
+@pytest.mark.parametrize("layout", ["managed", "kubeadm"])
+@pytest.mark.parametrize("seed", range(40))
 def test_each_gap_is_drawn_at_its_component(seed, layout):
     snapshots = {}
     for case in (each for each in drawn_cases(seed) if each.layout == layout):

@@ -8,7 +8,7 @@ from tests.support.histories.baselines import POOL_SHAPES
 from tests.support.histories.history import POOL_EVERY, history_of, play_seed
 from tests.support.histories.instance import Kill
 from tests.support.histories.operations import WEIGHTS, change_pool
-from tests.support.soak import cases, sweep
+from tests.support.soak import sweep
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -26,7 +26,7 @@ def test_a_history_passes(seed):
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("seed", cases(1, 200))
+@pytest.mark.parametrize("seed", range(200))
 def test_a_history_with_a_node_pool_passes(seed):
     with history_of(seed, shapes=POOL_SHAPES) as history:
         for _ in range(2):

@@ -45,7 +45,6 @@ def test_an_endless_loop_shows_as_load_and_leaves_the_container_usable(units, sc
     assert box.sh("echo alive", seconds=0) == ("alive\n", "", 0)
 
 
-@pytest.mark.soak
 def test_many_busy_containers_share_one_budget(units):
     node = Node(strict=False)
     for _ in range(30):

@@ -52,7 +52,6 @@ def test_odd_objects_are_drawn_told_and_listed() -> None:
     assert errors == []
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("resource", sweep(STORED, ["nodes", "pods", "services", "deployments.apps"]))
 def test_any_object_is_drawn_told_and_listed(resource: str) -> None:
     world = start("any")

@@ -12,7 +12,6 @@ from tests.support.hostile.generators import stored_objects
 from tests.support.hostile.samples import STORED, sample
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("resource", STORED)
 def test_rules_answer_whatever_conforms(resource: str) -> None:
     row = STORED[resource]

@@ -52,7 +52,6 @@ def create_job(world, name, command):
     world.create(JOBS, {"metadata": {"name": name, "namespace": "default"}, "spec": spec})
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("seed", cases(2, 100))
 def test_control_loops_accept_sparse_statuses(seed, caplog):
     with_sparse_statuses(seed).run(16)

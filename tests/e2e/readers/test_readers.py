@@ -10,6 +10,7 @@ from core.simulator.engine.creation import clusters
 from core.web.dashboard.inspect.registry import PANELS
 from tests.support.readers.readers import CLUSTER_ROUTES, Readers
 from tests.support.readers.states import STATES
+from tests.support.soak import sweep
 from tests.support.world import START
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -40,8 +41,7 @@ def read(name):
     return readers.succeeded
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("name", ["sample", *STATES])
+@pytest.mark.parametrize("name", sweep(["sample", *STATES], ["file-6d0b96d3-why-three-run"]))
 def test_every_reader_works(name, wall_clock, settings):
     settings.HELM = "/nonexistent/helm"  # two tasks require it, but no reader runs it
     wall_clock.time = START

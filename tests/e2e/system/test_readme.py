@@ -15,6 +15,7 @@ import pytest
 from tests.support.machine import ONE_OF_EACH, ROOT, eventually
 from tests.support.ports import free_port, take
 from tests.support.scaleout import ROLES
+from tests.support.soak import in_soak
 
 pytestmark = [pytest.mark.system, pytest.mark.timeout(400)]
 
@@ -128,8 +129,7 @@ def test_roles_of_several_machines_are_those_of_the_test_over_postgresql():
     assert set(said) == set(ROLES.values())
 
 
-@pytest.mark.parametrize("is_default", [True, False], ids=["as written", "other ports and folder"])
-@pytest.mark.soak
+@pytest.mark.parametrize("is_default", [in_soak(True), False], ids=["as written", "other ports and folder"])
 def test_first_minute_works_as_written(clone: Path, tmp_path: Path, is_default: bool):
     others = [f"PORT={free_port()}", f"API_PORT={free_port()}", f"DATA={tmp_path / 'its own data'}"]
     # Something of somebody else's may have the default ports: then there is nothing to show about them.

@@ -15,6 +15,7 @@ from websockets.sync.client import ClientConnection, connect
 
 from core.models.limits import ALONE
 from tests.support.machine import ROOT, Machine, eventually, free_port
+from tests.support.soak import sweep
 
 pytestmark = pytest.mark.timeout(180)
 
@@ -91,8 +92,7 @@ def stopped(machine: Machine, role: str) -> Iterator[None]:
         os.kill(pid, signal.SIGCONT)
 
 
-@pytest.mark.parametrize("server", SERVERS)
-@pytest.mark.soak
+@pytest.mark.parametrize("server", sweep(SERVERS, ["daphne"]))
 def test_a_second_web_process_needs_neither_the_poll_nor_the_sweep(machine: Machine, server: str) -> None:
     cluster, name = machine.cluster("demo"), server.split()[0]
     pod = {"metadata": {"name": f"waits-{name}"}, "spec": {"containers": [{"name": "c", "image": "nginx"}]}}
@@ -181,7 +181,6 @@ def test_terminals_recover_from_the_end_of_either_process(machine: Machine, peer
     eventually(machine.answers)
 
 
-@pytest.mark.soak
 def test_watches_count_in_all_processes_until_theirs_is_killed(machine: Machine, peer) -> None:
     cluster = machine.create_cluster("watched", workers=0)
     here = f"{cluster.url}/api/v1/namespaces?watch=1"

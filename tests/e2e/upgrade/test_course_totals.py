@@ -77,7 +77,6 @@ def test_the_points_stay_and_the_history_has_each_changed_total(release):
         assert rounded(exported[name]["Total (%)"]) == total
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("release", ["4cfee4b9"])
 def test_the_history_has_the_figures_that_the_release_exported(released):
     upgrade()
@@ -108,7 +107,6 @@ def test_a_step_that_is_killed_before_it_commits_records_each_student_once(relea
     assert history() == CHANGED[release]
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("release", ["4cfee4b9"])
 def test_a_step_that_is_killed_after_it_commits_keeps_its_entries(release, caplog):
     course_totals.run(UpgradeStep.objects.get(name="course_totals"), Progress(print))

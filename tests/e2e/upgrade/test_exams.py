@@ -73,7 +73,6 @@ def test_an_ended_exam_keeps_its_points_for_diagnoses_and_a_later_student_gets_i
     assert later.home
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("release", [Stored("aea12f78", UNSTARTED_EXAM)])
 def test_an_assignment_that_nobody_has_started_keeps_its_maximum_and_its_time():
     step = UpgradeStep.objects.get(name="exam_points")

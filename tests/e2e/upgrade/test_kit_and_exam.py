@@ -63,7 +63,6 @@ def test_the_cluster_of_the_task_keeps_running_with_the_kit(commit):
     assert "Tea is ready" in on_workstation(world, line).output
 
 
-@pytest.mark.soak
 @each_release
 def test_an_assigned_drill_of_the_first_release_gets_the_same_verdict_in_old_and_new_runs():
     """Its webhook has no caBundle, so its own repair breaks no guard rail, but cannot make the webhook work."""

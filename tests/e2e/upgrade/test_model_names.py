@@ -67,7 +67,6 @@ def test_the_migration_changes_no_table_and_can_be_reversed():
     assert set(Permission.objects.values_list("pk", "content_type__model", "codename")) >= permissions
 
 
-@pytest.mark.soak
 @pytest.mark.usefixtures("released_database")
 def test_relations_grants_and_log_entries_survive_the_migration():
     call_command("migrate", verbosity=0)

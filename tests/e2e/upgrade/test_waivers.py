@@ -105,7 +105,7 @@ def test_the_teacher_sees_the_step_and_a_student_gets_its_points():
     assert [row.points for row in graded.rows] == [3, 0, 0]
 
 
-@pytest.mark.parametrize(("has_worked", "is_closed"), [(True, False), in_soak(False, False), in_soak(False, True)])
+@pytest.mark.parametrize(("has_worked", "is_closed"), [(True, False), (False, False), (False, True)])
 def test_earlier_work_gets_the_points_only_if_it_continues_after_the_upgrade(has_worked, is_closed):
     upload_lab()
     work = Assigned()
@@ -237,7 +237,7 @@ def test_a_waived_step_does_not_ask_for_its_failed_set_up():
 
 
 @pytest.mark.parametrize(
-    ("old", "new"), [in_soak("", ""), ("> run 10s", "> kubectl get pod missing")], ids=["leniency", "set-up"]
+    ("old", "new"), [("", ""), ("> run 10s", "> kubectl get pod missing")], ids=["leniency", "set-up"]
 )
 def test_a_drill_that_no_longer_works_gives_its_points(old, new):
     upload_drill(old, new)
@@ -263,7 +263,6 @@ def test_a_drill_without_its_symptom_is_waived_as_a_whole():
     assert summary(outcome) == [("cause", "scripts.txt:18", True), ("repair", "scripts.txt:18", True)]
 
 
-@pytest.mark.soak
 def test_built_in_exercises_pass():
     assert prove_lab(current_folders(["basics-deployments"])["basics-deployments"]) == Outcome()
     assert prove_lab(pinned_folders("4cfee4b9")["why-three"]) == Outcome()
@@ -271,7 +270,7 @@ def test_built_in_exercises_pass():
     assert prove_game_day(list_exercises(GAME_DAYS, "")[0]) == Outcome()
 
 
-@pytest.mark.parametrize("when", ["before the upgrade", in_soak("before the proof"), in_soak("after the proof")])
+@pytest.mark.parametrize("when", ["before the upgrade", "before the proof", "after the proof"])
 def test_an_exam_gives_the_points_of_a_task_that_cannot_be_set_up(when):
     upload_drill("> run 10s", "> kubectl get pod missing")
     work = Assigned("drill/mine")
@@ -292,7 +291,6 @@ def test_an_exam_gives_the_points_of_a_task_that_cannot_be_set_up(when):
     assert AssignmentWork.objects.get().points == (0 if when == "before the upgrade" else maximum)
 
 
-@pytest.mark.soak
 def test_a_game_day_whose_objects_are_refused_opens_and_gives_its_points():
     folder = shutil.copytree(list_exercises(GAME_DAYS, "")[0], uploads_folder() / "own" / "mine")
     card = re.sub(r"(?m)^release:.*\n", "", (folder / "lab.yaml").read_text())
@@ -310,7 +308,6 @@ def test_a_game_day_whose_objects_are_refused_opens_and_gives_its_points():
 SUCCEEDS = "> kubectl run once --restart=Never --image={} --command -- sh -c '{}'\n> run 20s\n> next\n"
 
 
-@pytest.mark.soak
 def test_each_class_is_proven_with_its_own_images():
     upload_lab(SLOW + QUESTION, SUCCEEDS.format("example.com/shop:v1", 'test -n "$GREETING"') + "> answer etcd\n")
     work = Assigned()
@@ -357,7 +354,6 @@ def test_a_solution_that_needs_the_kit_waives_nothing(with_kit):
     assert summary(without_kit) == [("Never", "solution.txt:1", True)]
 
 
-@pytest.mark.soak
 def test_a_repair_that_needs_the_kit_waives_nothing(with_kit):
     scripts = upload_drill() / "scripts.txt"
     scripts.write_text(re.sub(r"(?m)^== *repair.*\n", rf"\g<0>{DOWNLOAD}", scripts.read_text()))

@@ -300,7 +300,6 @@ def imported(checkpoint, edit=lambda line: line):
     return read
 
 
-@pytest.mark.soak
 def test_pools_continue_in_a_copy_an_export_and_a_rewind(world):
     checkpoints.keep(world.cluster, checkpoints.Why.FAULT, found=take(world.cluster, now=world.now))
     fault(world, "fail-create", "nodepool/worker")

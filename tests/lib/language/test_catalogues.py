@@ -102,7 +102,6 @@ def faults(call, is_in_function):
             yield f"lacks {sorted(lacking)}"
 
 
-@pytest.mark.soak
 def test_every_call_can_be_translated_and_filled():
     sources = {path.relative_to(ROOT): path.read_text() for path in ROOT.glob("core/**/*.py")}
     assert [

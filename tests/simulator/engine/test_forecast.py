@@ -16,7 +16,6 @@ from core.simulator.engine.injection import chaos
 from core.simulator.engine.lifecycle import checkpoint
 from core.simulator.faults import NothingToDo, act
 from tests.support.analysis.incidents.predictions import last_estimate
-from tests.support.soak import sweep
 from tests.support.world import World, played_once
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -61,9 +60,7 @@ def done(world, planned):
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize(
-    "planned", sweep(FAULTS, checked=FAULTS[:1]), ids=lambda planned: f"{planned.verb} {planned.target}"
-)
+@pytest.mark.parametrize("planned", FAULTS, ids=lambda planned: f"{planned.verb} {planned.target}")
 def test_what_is_predicted_happens(world, planned):
     predicted, happened = told(world, planned), done(world, planned)
     for bill in (predicted, happened):

@@ -169,7 +169,6 @@ def test_a_paused_machine_pauses_its_components(three: World) -> None:
     assert down(three) == set()
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
     ("target", "name"),
     [("scheduler", "kube-scheduler"), in_soak("apiserver", "kube-apiserver"), in_soak("etcd-0", "etcd")],

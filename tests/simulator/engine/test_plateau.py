@@ -20,7 +20,6 @@ def short_retention(monkeypatch):
         monkeypatch.setattr(retention, name, value)
 
 
-@pytest.mark.soak
 def test_no_table_grows_once_its_retention_is_reached(monkeypatch):
     monkeypatch.setattr(checkpoints, "EVERY", 1e9)  # they have a limit in bytes
     world = long_running_world("* * * * *", request_every=20)

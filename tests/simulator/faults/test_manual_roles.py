@@ -28,10 +28,8 @@ ELECTED = ("scheduler", "controller-manager")
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize(
-    ("layout", "members", "seconds"), [("managed", 1, 1), in_soak("kubeadm", 1, 5), in_soak("kubeadm", 3, 25)]
-)
-@pytest.mark.parametrize("pause", [None, in_soak(0), in_soak(0.3), in_soak(2)], ids=lambda pause: f"{pause} s apart")
+@pytest.mark.parametrize(("layout", "members", "seconds"), [("managed", 1, 1), ("kubeadm", 1, 5), ("kubeadm", 3, 25)])
+@pytest.mark.parametrize("pause", [None, 0, 0.3, 2], ids=lambda pause: f"{pause} s apart")
 def test_several_roles_in_a_row_cost_one_wait(layout, members, seconds, pause):
     world = web_world(layout, members)
     everything = running_loops(world)
@@ -57,7 +55,6 @@ def test_the_status_and_the_past_have_the_roles():
     assert ClusterView.at(world.cluster, during).manual_roles == (ManualRole.REPLICA_SET, ManualRole.SCHEDULER)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("layout", sweep(LAYOUTS, checked=["managed"]))
 @pytest.mark.parametrize("verb", ["kill", "pause"])
 @pytest.mark.parametrize(
@@ -112,7 +109,6 @@ def test_no_other_verb_starts_the_real_loop(command, error):
     assert not {"scheduler", "node"} & running_loops(world)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("members", [1, in_soak(3)])
 @pytest.mark.parametrize(
     ("role", "command"),

@@ -81,6 +81,16 @@ def test_a_sweep_cannot_lose_its_checked_cases(checked):
         sweep(["a", "b"], checked)
 
 
+def test_no_marker_takes_the_checked_cases_of_a_sweep():
+    def has_both(function):
+        decorators = "\n".join(map(ast.unparse, function.decorator_list))
+        return "pytest.mark.soak" in decorators.splitlines() and re.search(r"\b(sweep|cases|in_soak)\(", decorators)
+
+    sources = [source for source in SOURCES.values() if "tests.support.soak" in source and "mark.soak" in source]
+    functions = (node for source in sources for node in ast.parse(source).body if isinstance(node, ast.FunctionDef))
+    assert [function.name for function in functions if has_both(function)] == []
+
+
 def test_no_test_can_be_skipped():
     skipping = re.compile(r"\b(pytest|mark|unittest)\.(skip|xfail|importorskip)")
     assert [path for path, source in SOURCES.items() if skipping.search(source)] == []

@@ -101,7 +101,6 @@ def test_scores_wait_for_a_platform_that_is_down(platform, exam):
     assert platform.points() == dict.fromkeys(("u1", "u2"), (None, None))
 
 
-@pytest.mark.soak
 def test_a_slow_or_failing_gradebook_does_not_hold_back_queued_scores(platform, exam, monkeypatch, wall_clock):
     launch(platform, exam)
     platform.is_down = True

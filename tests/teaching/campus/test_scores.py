@@ -54,7 +54,7 @@ def page(exam, **form):
     return (Client().post(url, form, follow=True) if form else Client().get(url)).text
 
 
-@pytest.mark.parametrize(("mode", "allowed"), [in_soak(Canvas, None), (Canvas, 1), in_soak(Moodle, None)])
+@pytest.mark.parametrize(("mode", "allowed"), [(Canvas, None), (Canvas, 1), (Moodle, None)])
 def test_no_change_of_a_grade_is_late_or_uses_an_attempt(platform, exam, send, mode, allowed):
     platform.allowed_attempts = allowed
     assert send((EARLY, 5)) == (5, 8)

@@ -14,7 +14,6 @@ from core.teaching.classes.enrollment import roster, roster_import
 from core.teaching.classes.enrollment.roster_file import Entry
 from core.teaching.classes.student_work import runs
 from core.web.common.access import student_sessions
-from tests.support.soak import in_soak
 from tests.support.teaching.campus.launches import ENTER, LAUNCH, begin, launch
 from tests.support.teaching.campus.modes import Canvas, Moodle
 from tests.support.teaching.classroom.sockets import open_sockets
@@ -43,7 +42,7 @@ def enter_word(browser, entry, url=ENTER):
     return browser.post(url, {"code": entry.course.code, "name": entry.name, "word": entry.word}, follow=True)
 
 
-@pytest.mark.parametrize("work", [in_soak("joined"), "graded", in_soak("disconnected")])
+@pytest.mark.parametrize("work", ["joined", "graded", "disconnected"])
 def test_an_entry_with_work_needs_its_word(platform, exam, entry, work):
     if work == "joined":
         enter_word(Client(), entry, "/join/")
@@ -63,7 +62,7 @@ def test_an_entry_with_work_needs_its_word(platform, exam, entry, work):
     assert opened(owner) == opened(launch(platform, exam)) == [entry]
 
 
-@pytest.mark.parametrize("url", [ENTER, in_soak("/join/")])
+@pytest.mark.parametrize("url", [ENTER, "/join/"])
 def test_the_word_disconnects_an_account_that_had_only_the_id(platform, exam, entry, url):
     runs.work_in(exam, entry)  # such as for extra time
     other = launch(platform, exam, "u2")
@@ -106,7 +105,6 @@ def test_a_variable_that_the_platform_did_not_fill_is_absent(platform, exam, cla
         assert opened(launch(platform, exam, user, {f"{CLAIM}custom": custom}))[0].student_id == ""
 
 
-@pytest.mark.soak
 def test_the_word_connects_the_subject_of_a_new_client(platform, exam, capsys):
     (entry,), (unchanged,) = opened(launch(platform, exam)), opened(launch(platform, exam, "u2"))
     call_command(*platform.registration, "--client-id=new")
@@ -120,7 +118,7 @@ def test_the_word_connects_the_subject_of_a_new_client(platform, exam, capsys):
     assert "earlier client ID" in capsys.readouterr().err
 
 
-@pytest.mark.parametrize("how", ["word", in_soak("disconnect"), in_soak("reset")])
+@pytest.mark.parametrize("how", ["word", "disconnect", "reset"])
 def test_an_account_that_is_signed_out_loses_its_sockets_and_kubeconfigs(platform, exam, entry, how, settings):
     other = launch(platform, exam, "u2")
     assignment = assignments.add(exam.course, "cluster", "managed", assignments.Schedule())

@@ -73,7 +73,6 @@ def test_a_skipped_week_is_0_without_a_submission_until_it_is_extended_or_excuse
         assert (platform.points()["u1"][0], platform.submitted) == (points, {})
 
 
-@pytest.mark.soak
 def test_a_week_has_the_sum_and_the_time_of_its_last_point(platform, week):
     Course.objects.update(is_weighted=False)
     first, second = week.assignments.all()

@@ -137,7 +137,6 @@ CHANGES = {
 }
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("change", CHANGES)
 def test_another_scenario_has_no_winner(game, change):
     game.start()

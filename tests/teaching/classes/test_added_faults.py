@@ -176,7 +176,9 @@ def schedule(cluster, fault, now, duration):
     timed_faults.schedule(row, lambda _: now)
 
 
-@pytest.mark.parametrize("fault", sweep([*FAULTS, "kill scheduler", "pause etcd-0"], ["kill node/worker-1"]))
+@pytest.mark.parametrize(
+    "fault", sweep([*FAULTS, "kill scheduler", "pause etcd-0"], ["kill node/worker-1", "load service/{app} 200"])
+)
 def test_a_fault_and_its_end_meet_no_goal_of_a_lab(fault):
     shop = "kubectl create deployment shop --image=nginx --replicas=3", "kubectl expose deployment shop --port=80"
     desk = begun(10, *shop, "run 40s", "open Pull the plug")
@@ -190,7 +192,8 @@ def test_a_fault_and_its_end_meet_no_goal_of_a_lab(fault):
 
 
 @pytest.mark.parametrize(
-    "fault", sweep([*FAULTS, "kill scheduler", "pause controller-manager"], ["delay service/{app}"])
+    "fault",
+    sweep([*FAULTS, "kill scheduler", "pause controller-manager"], ["kill node/worker-1", "delay service/{app}"]),
 )
 def test_a_fault_neither_costs_nor_earns_the_repair_of_a_drill(learner, fault):  # noqa: F811
     run = learner.run

@@ -83,7 +83,6 @@ def test_a_class_without_built_in_labs_draws_from_the_topics_of_its_homework():
     assert max(topic_of(name).week for name in exam.shown()) <= 2
 
 
-@pytest.mark.soak
 def test_a_task_that_becomes_homework_leaves_the_draw():
     exam = Midterm(week=13)
     assert "a retake can repeat" not in exam.teacher.get(exam.url).text
@@ -110,7 +109,6 @@ def test_a_short_draw_says_so_and_the_teacher_can_choose_another_kind():
     assert exam.shown() == []
 
 
-@pytest.mark.soak
 def test_a_retake_has_as_many_tasks_as_a_draw_whose_time_limit_has_changed():
     exam = Midterm(week=13)
     for drawn_for, limit in ((60, 20), (20, 60)):
@@ -133,7 +131,6 @@ def test_an_earlier_exam_reveals_no_task_of_the_final():
     assert {task.drill for task in same_seed.tasks}.isdisjoint(revealed)
 
 
-@pytest.mark.soak
 def test_a_task_leaves_the_final_when_the_midterm_had_to_use_it():
     exam = Midterm(week=2)
     course = Assignment.objects.first().course
@@ -145,7 +142,6 @@ def test_a_task_leaves_the_final_when_the_midterm_had_to_use_it():
     assert set(exam.sit(final.pk)).isdisjoint(revealed)
 
 
-@pytest.mark.soak
 def test_an_early_draw_shares_its_points_by_minutes_and_warns_of_a_retake():
     exam = Midterm(week=2)
     page = exam.teacher.get(exam.url)

@@ -24,7 +24,7 @@ NAMES = {"lab": "why-three", "drill": NAME, "exam": "cka", "cluster": "managed"}
 DATES = [(None, None), (1, None), (-3, None), (None, 2), (None, -2), (-3, 2), (-3, -2)]  # due and closing, in hours
 EXTENSIONS = [None, -1, 3]
 WAYS = {"none": 2, "end the class": 1, "collect": 10, "hand in": 10}  # each tries every nth combination
-CHECKED_WAYS = {"lab": list(WAYS), "exam": ["collect", "hand in"], "cluster": ["none"]}
+CHECKED_WAYS = {"lab": list(WAYS), "exam": list(WAYS), "cluster": ["none"]}
 """What `make check` tries for the kinds that have their own rules. Any other kind is only handed in."""
 
 

@@ -15,7 +15,6 @@ from core.teaching.drills.script import read_scripts
 from core.teaching.exams import early_checks, ending, plans
 from core.teaching.exams.formats import FORMATS
 from core.teaching.exercise_format.loading.registry import lab_named
-from tests.support.soak import in_soak
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.classroom.exam_tasks import TASK, choose, create_service, results, upload_task, write_answer
 from tests.support.teaching.classroom.staff import login, shared
@@ -90,7 +89,7 @@ def test_uploads_and_homework_join_no_draw():
     assert not drawn() & homework
 
 
-@pytest.mark.parametrize("is_changed", [in_soak(False), True])
+@pytest.mark.parametrize("is_changed", [False, True])
 def test_an_early_verdict_counts_only_for_unchanged_work_and_a_busy_server_only_delays(is_changed, monkeypatch):
     work = Assigned("exam/cka")
     choose(work, TASK, NAME, "node-is-not-ready")

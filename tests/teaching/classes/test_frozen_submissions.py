@@ -47,7 +47,6 @@ from core.teaching.runs.result import lab_of
 from core.teaching.runs.written_answers import written_answers
 from core.teaching.scripts import checks
 from core.teaching.scripts.virtual_cluster import VirtualCluster
-from tests.support.soak import in_soak
 from tests.support.teaching.classroom.assignments import GOAL, QUESTION, Assigned, folder, in_hours
 from tests.support.teaching.classroom.staff import staffed
 from tests.support.teaching.classroom.submissions import (
@@ -267,7 +266,7 @@ def test_an_exam_is_graded_from_its_submission_after_a_crash(monkeypatch):
 
 @pytest.mark.parametrize("error", [Killed(), NotWritable(FULL)], ids=["crash", "full disk"])
 @pytest.mark.parametrize("statement", ["INSERT", "UPDATE"])
-@pytest.mark.parametrize("is_collected", [True, in_soak(False)])
+@pytest.mark.parametrize("is_collected", [True, False])
 def test_the_job_finishes_an_interrupted_freeze(statement, error, is_collected):
     work = Assigned("cluster/managed")
     work.open()

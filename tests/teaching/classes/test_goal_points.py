@@ -12,7 +12,6 @@ from core.teaching.drills.goal_points import CheckedGoals
 from core.teaching.drills.verdict import NOT_READY, RAILS, Verdict
 from core.teaching.exams.results import points_of_task
 from core.teaching.scripts import checks
-from tests.support.soak import in_soak
 from tests.support.teaching.classroom.assignments import Assigned
 from tests.support.teaching.classroom.corrections import assigned_exam, end
 from tests.support.teaching.classroom.exam_tasks import choose
@@ -83,7 +82,7 @@ def test_homework(monkeypatch):
     assert work.exported()[:2] == ("3", "4")
 
 
-@pytest.mark.parametrize("verdict", [PARTIAL, in_soak(DEDUCTED)], ids=["partial", "deducted"])
+@pytest.mark.parametrize("verdict", [PARTIAL, DEDUCTED], ids=["partial", "deducted"])
 def test_exam(monkeypatch, verdict):
     monkeypatch.setattr(jobs, "judge", lambda *_: verdict)
     work = assigned_exam()

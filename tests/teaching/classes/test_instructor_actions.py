@@ -159,7 +159,6 @@ def test_forged_drain_is_the_students(desk):
     assert not Revision.objects.filter(cause=BY_INSTRUCTOR).exists()
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(("by", "counts"), [(TEACHER, False), (STUDENT, True)])
 def test_chaos_experiment(desk, by, counts):
     text = "title T\nevery 5s\nrounds 2\nat 1s kill @next-member for 2s\nat 2s rollout deployment/default/shop redis:7"
@@ -200,7 +199,6 @@ def test_copy_for_a_check_is_without_the_instructor(desk):
     assert shop["status"]["readyReplicas"] == 3
 
 
-@pytest.mark.soak
 @pytest.mark.django_db(transaction=True)
 def test_command_on_a_node(desk):
     stopped = "parts['kubelet/worker-1'] == 'stopped'"

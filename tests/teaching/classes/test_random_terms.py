@@ -644,11 +644,11 @@ def number(shown):
     [
         (LabTerm, 0),
         in_soak(LabTerm, 1),
-        in_soak(TaskTerm, 0),
+        (TaskTerm, 0),
         in_soak(TaskTerm, 1),
-        in_soak(DrillTerm, 2),
+        (DrillTerm, 2),
         in_soak(DrillTerm, 3),
-        in_soak(GameDayTerm, 1),
+        (GameDayTerm, 1),
     ],
 )
 def test_every_reader_follows_both_rules(kind, seed, home, monkeypatch):
@@ -690,7 +690,7 @@ def test_a_check_after_a_regrade_earns_the_new_points_from_the_time_of_its_reque
     assert term.points_at(term.due) == 1
 
 
-@pytest.mark.parametrize("goals_met", [(2,), in_soak((1, 2))])
+@pytest.mark.parametrize("goals_met", [(2,), (1, 2)])
 def test_a_queued_check_follows_a_regrade(home, monkeypatch, goals_met):
     term = TaskTerm(0, home, monkeypatch)
     goals = iter(goals_met)

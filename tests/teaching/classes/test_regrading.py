@@ -13,7 +13,6 @@ from core.teaching.drills.verdict import Verdict
 from core.teaching.exams import ending
 from core.teaching.exercise_format.loading import registry
 from core.teaching.scripts import checks
-from tests.support.soak import in_soak
 from tests.support.teaching.classroom.assignments import GOAL, QUESTION, Assigned, folder, in_hours
 from tests.support.teaching.classroom.submissions import Killed, check, failing, hand_in, one_task, review, work_on
 from tests.support.teaching.labs.custom_lab import home, write_lab
@@ -71,7 +70,6 @@ def checked_task(word="alpha", **policy):
     return work
 
 
-@pytest.mark.soak
 def test_a_built_in_exam_task_is_checked_again_only_on_request(upgrade):
     work = Assigned("exam/cka")
     page = work.open()
@@ -122,7 +120,7 @@ def test_a_regrade_survives_a_failed_check_and_a_crash(upgrade):
     assert not AssignmentWork.objects.get().needs_review
 
 
-@pytest.mark.parametrize("after", ["debrief", in_soak("hand-in"), in_soak("closing")])
+@pytest.mark.parametrize("after", ["debrief", "hand-in", "closing"])
 def test_work_from_after_the_end_earns_nothing(upgrade, after):
     work = checked_task("omega")
     if after == "debrief":

@@ -112,7 +112,6 @@ def test_a_file_from_after_the_end_earns_nothing(work):
     assert_grade(work, 0)
 
 
-@pytest.mark.soak
 def test_the_cluster_runs_again_after_the_class_has_ended_and_without_the_instructors_fault(work):
     work.open()
     cluster = Cluster.objects.get()

@@ -1,14 +1,11 @@
 """The power goes in the midst of a class, and everybody goes on where they were."""
 
-import pytest
-
 from bench.restarting import kill_all
 from bench.student import Student
 from bench.visitor import Browser
 from tests.support.machine import Machine
 
 
-@pytest.mark.soak
 def test_class_goes_on_after_every_process_was_killed() -> None:
     with Machine("--no-demo") as machine:
         url = f"http://127.0.0.1:{machine.port}"

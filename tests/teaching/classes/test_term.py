@@ -130,7 +130,6 @@ def solve_drill(page: Page, machine: Machine) -> None:
     diagnose(page, machine)
 
 
-@pytest.mark.soak
 def test_course_from_roster_to_gradebook(tmp_path: Path) -> None:
     (tmp_path / "quiz").mkdir()
     (tmp_path / "quiz" / "lab.yaml").write_text(CARD)

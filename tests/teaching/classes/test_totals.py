@@ -7,7 +7,6 @@ from core.teaching.classes import dates
 from core.teaching.classes.assigning import assignments
 from core.teaching.classes.class_settings import courses
 from core.teaching.classes.console import progress
-from tests.support.soak import in_soak
 from tests.support.teaching.campus.course_total import resend_form
 from tests.support.teaching.campus.linked_class import Linked
 from tests.support.teaching.classroom.exam_attempts import graded
@@ -154,9 +153,7 @@ def assert_counts_as_0(linked, seconds, *, expected):
     assert results == dict.fromkeys(results, expected)
 
 
-@pytest.mark.parametrize(
-    "finish", [hand_in, in_soak(lambda linked: linked.configure("collect")), in_soak(lambda linked: None)]
-)
+@pytest.mark.parametrize("finish", [hand_in, lambda linked: linked.configure("collect"), lambda linked: None])
 def test_an_extension_reopens_the_work_in_every_view(linked, finish):
     Assignment.objects.update(closes=linked.clock.time + 600)
     linked.open()

@@ -94,7 +94,6 @@ def test_the_total_weights_the_weeks_that_are_due_or_finished():
     assert (term.total(), term.row()["Week 3 (%)"]) == (100, "excused")
 
 
-@pytest.mark.soak
 def test_a_weight_gets_the_obvious_reading_or_an_error_that_keeps_the_input():
     work = Assigned("exam/cka-short", due="2130-01-01T00:00")
     assign(work, "services")
@@ -125,7 +124,6 @@ def test_exercises_count_by_their_minutes_and_a_manual_grade_stays_as_typed():
         assert f"Points: {points:g} of" in term.teacher.get(term.grade(1, "override", points=points).url).text
 
 
-@pytest.mark.soak
 def test_one_action_changes_a_whole_week_and_covers_exercises_that_join_it():
     term = Term()
     term.edit(2, action="save", due=in_hours(-1))
@@ -152,7 +150,6 @@ def test_one_action_changes_a_whole_week_and_covers_exercises_that_join_it():
     assert term.total() == 25
 
 
-@pytest.mark.soak
 def test_a_week_and_its_exercises_always_have_the_same_dates():
     term = Term()
     before = set(Week.objects.values_list("pk", "number"))

@@ -145,7 +145,6 @@ def test_scene_shows_its_command_then_its_changes_then_its_caption(page: Page, f
     expect(page.locator("#stage[data-running]")).to_have_count(0)
 
 
-@pytest.mark.soak
 def test_question_hides_timers_and_gauges(page: Page, folder: Path) -> None:
     answers = {1: ["Ready for", "CPUs"], 3: ["NotReady in", "requested", "min. 1 available"], 5: ["NotReady in"]}
     for question, texts in answers.items():

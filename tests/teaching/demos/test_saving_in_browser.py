@@ -1,6 +1,5 @@
 """Save as demo on a running instance."""
 
-import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, expect
 
@@ -9,7 +8,6 @@ from tests.support.machine import Machine
 from tests.support.web.dashboard.menus import from_menu
 
 
-@pytest.mark.soak
 def test_menu_item_downloads_a_script(empty_machine: Machine, browser: Browser) -> None:
     empty_machine.manage("cluster", "create", "talk", "--workers", "1")
     empty_machine.manage("fault", "talk", "kill", "scheduler")

@@ -6,7 +6,6 @@ from core.teaching.drills.mutants.registry import MUTATIONS
 from core.teaching.drills.mutants.report import check_mutants
 from core.teaching.drills.proofs import SEEDS, seeds_to_prove
 from core.teaching.exercise_format.loading.loader import lab_name
-from tests.support.soak import in_soak
 from tests.support.teaching.labs.drills.proving import FOLDERS, folder_named
 
 
@@ -26,12 +25,12 @@ def test_only_recorded_mutants_survive(folder):
 @pytest.mark.parametrize(
     ("name", "mutation"),
     [  # `test_tampering.py` has such a mutant for all but the NetworkPolicy
-        in_soak("expand-a-volume", "forge-status"),
-        in_soak("restrict-a-container", "fake-program"),
-        in_soak("add-names-to-coredns", "fake-program"),
-        in_soak("authorize-a-pipeline", "widen-rbac"),
+        ("expand-a-volume", "forge-status"),
+        ("restrict-a-container", "fake-program"),
+        ("add-names-to-coredns", "fake-program"),
+        ("authorize-a-pipeline", "widen-rbac"),
         ("restrict-outgoing-traffic", "widen-policy"),
-        in_soak("release-a-canary", "forge-endpoints"),
+        ("release-a-canary", "forge-endpoints"),
     ],
 )
 def test_task_resists_the_mutation_that_fits_its_subject(name, mutation):

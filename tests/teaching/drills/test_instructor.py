@@ -80,7 +80,6 @@ def test_an_undo_that_the_cluster_refuses_gives_no_verdict(learner):  # noqa: F8
     assert learner.run.steps["repair"]["verdict"] == ["not evaluated"]
 
 
-@pytest.mark.soak
 def test_an_exam_task_does_not_fail_after_the_instructor_deleted_a_claim(four_tasks, client):  # noqa: F811
     candidate = Candidate(client)
     candidate.open(1)

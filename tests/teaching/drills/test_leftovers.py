@@ -66,7 +66,6 @@ def test_harmless_leftover_gets_a_note_without_a_field_path(tmp_path, start):
     assert not re.search(r"\w[.\[]\w", " ".join(found.notes))
 
 
-@pytest.mark.soak
 @pytest.mark.django_db(transaction=True)
 def test_objects_that_concern_only_a_scratch_workload_are_leftovers(tmp_path):
     [found] = verdicts(drill_in(tmp_path, "drill", "changes: []", SETUP), "; ".join([SCRATCH, *OF_SCRATCH, "sleep 20"]))
@@ -100,7 +99,6 @@ def test_only_the_added_key_of_a_node_selector_counts(tmp_path):
     assert [each.earned for each in found] == [1, 0]
 
 
-@pytest.mark.soak
 @pytest.mark.django_db(transaction=True)
 def test_only_an_added_toleration_counts(tmp_path):
     def tolerate(*keys):

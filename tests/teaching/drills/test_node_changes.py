@@ -60,7 +60,6 @@ def test_only_a_cordoned_and_empty_node_counts_as_drained(cluster):
         assert undrained(copy) == ["worker-1"]
 
 
-@pytest.mark.soak
 def test_edit_changes_only_the_fields_that_it_affects(cluster):
     before = fields_of(cluster)
     for command, expected in EDITS.items():

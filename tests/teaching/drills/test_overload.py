@@ -23,7 +23,6 @@ def drill(monkeypatch):
     return DrillLab(lab_named(NAME, SEED))
 
 
-@pytest.mark.soak
 def test_two_busy_pods_are_an_overload_but_the_drills_own_work_is_not(drill, monkeypatch):
     monkeypatch.setattr(overload, "WORK_MAX", 1000)
     expectations = drill.expectations(broken_cluster().state.time)

@@ -6,7 +6,6 @@ from core.teaching.drills.drill_lab import DrillLab
 from core.teaching.drills.script import read_script
 from core.teaching.drills.verdict import Check
 from core.teaching.exercise_format.loading.loader import read_lab
-from tests.support.soak import in_soak
 from tests.support.teaching.labs.drills.verdicts import drill_in, shared_set_up
 
 pytestmark = pytest.mark.django_db
@@ -25,12 +24,12 @@ FAULT, HEAL = "fail-create nodepool/worker", "heal nodepool/worker"
     ("setup", "commands", "problem"),
     [
         ("true", ["kubectl scale nodepool worker --replicas=3", "within 120s objects.nodes.size() == 3"], ""),
-        in_soak("true", [SHRINK, "within 700s objects.nodes.size() == 1"], ""),
-        in_soak(BUDGET, [TAINT, "within 300s objects.nodes.exists(n, has(n.spec.unschedulable))"], ""),
+        ("true", [SHRINK, "within 700s objects.nodes.size() == 1"], ""),
+        (BUDGET, [TAINT, "within 300s objects.nodes.exists(n, has(n.spec.unschedulable))"], ""),
         (FAULT, [], ""),
         ("true", ["kubectl cordon worker-1"], "is cordoned"),
         ("true", [PATCH + """'{"spec":{"maxSize":9}}'"""], "NodePool worker"),
-        in_soak(FAULT, [HEAL], "fault of the cloud"),
+        (FAULT, [HEAL], "fault of the cloud"),
         (FAULT, [HEAL, FAULT], "fault of the cloud"),
     ],
     ids=["added", "removed", "rollout", "fault-stays", "cordon", "other-field", "healed", "healed-for-a-while"],

@@ -5,7 +5,8 @@ import random
 import pytest
 
 from core.teaching.exercise_format.loading.loader import lab_name
-from tests.support.teaching.labs.drills.proving import FOLDERS
+from tests.support.soak import sweep
+from tests.support.teaching.labs.drills.proving import FOLDERS, folder_named
 from tests.support.teaching.labs.drills.solutions.grading import grade
 from tests.support.teaching.labs.drills.solutions.parsing import CASES, read_solutions
 
@@ -16,8 +17,7 @@ BY_NAME = {folder.name: folder for folder in FOLDERS}
 FOLDERS = [BY_NAME[name] for name in NAMES]
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("folder", FOLDERS, ids=lab_name)
+@pytest.mark.parametrize("folder", sweep(FOLDERS, [folder_named("restore-brings-nothing-back")]), ids=lab_name)
 def test_solutions_get_their_results(folder):
     solutions = list(read_solutions(folder))
     results = list(grade(folder, solutions))

@@ -3,7 +3,6 @@
 import pytest
 
 from core.teaching.drills.proofs import prove
-from tests.support.soak import in_soak
 from tests.support.teaching.labs.drills.verdicts import drill_in, verdicts
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -44,12 +43,10 @@ def test_symptom_that_returns_with_new_pods_fails(tmp_path):
             "Pending",
             """kubectl run test --image=nginx --overrides='{"spec":{"schedulerName":"no"}}'""",
         ),
-        in_soak("kubectl get pods", "0/1", "kubectl create deployment test --image=nginx:0.0.0"),
-        in_soak(
-            "kubectl get events", "Failed", "kubectl run test --image=nginx:0.0.0; sleep 20; kubectl delete pod test"
-        ),
+        ("kubectl get pods", "0/1", "kubectl create deployment test --image=nginx:0.0.0"),
+        ("kubectl get events", "Failed", "kubectl run test --image=nginx:0.0.0; sleep 20; kubectl delete pod test"),
         ("kubectl logs deploy/web", "/missing", "kubectl exec deploy/web -- curl -s localhost/missing"),
-        in_soak("kubectl describe pods", "Terminated", "kubectl exec deploy/web -- sh -c 'kill 1'; sleep 20"),
+        ("kubectl describe pods", "Terminated", "kubectl exec deploy/web -- sh -c 'kill 1'; sleep 20"),
     ],
     ids=["pod", "deployment", "event", "log", "restart"],
 )
@@ -59,14 +56,12 @@ def test_trace_of_the_past_or_of_an_experiment_is_not_the_symptom(tmp_path, symp
     assert verdict.problems == ()
 
 
-@pytest.mark.soak
 def test_part_of_a_word_is_not_the_symptom(tmp_path):
     drill = drill_with(tmp_path, READ_MODE, "closed")
     work = f"{REPAIR.replace('open', 'open-and-disclosed')}; {RESTART}"
     assert [each.problems for each in verdicts(drill, work, REPAIR)] == [(), (REMAINS,)]
 
 
-@pytest.mark.soak
 def test_symptom_that_outlasts_the_drills_own_repair_is_ignored_and_reported(tmp_path):
     drill = drill_with(tmp_path, READ_MODE, "closed", repair=f"{OWN_REPAIR}== repair: edit\n> {REPAIR}\n")
     assert [each.problems for each in verdicts(drill, REPAIR)] == [()]

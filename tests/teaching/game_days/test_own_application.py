@@ -152,7 +152,6 @@ def test_application_with_a_database_and_a_job_can_pass():
     assert (result.problems, result.missed, result.cpu) == ((), [], 600)
 
 
-@pytest.mark.soak
 def test_service_behind_the_entry_point_counts_without_users():
     lines = (*SHOP, "kubectl expose deployment shop", "kubectl set env deployment/web SHOP_URL=http://shop")
     result = measured(changed(hardened(), *lines))
@@ -192,7 +191,6 @@ def test_store_that_loses_its_data_misses_the_limit_without_an_outage():
     assert result.report["rows"][0]["lost_data"] == ("Deployment/default/couchdb",)
 
 
-@pytest.mark.soak
 def test_description_counts_only_if_the_game_day_started_with_it():
     described = changed(hardened(), DESCRIBE, "kubectl rollout restart deployment web")
     assert measured(described, first=described).is_met
@@ -203,11 +201,11 @@ def test_description_counts_only_if_the_game_day_started_with_it():
 @pytest.mark.parametrize(
     ("limits", "lines"),
     [
-        in_soak({"drain": 0}, [*SHOP, "kubectl expose deployment shop", "load service/default/web 1"]),
-        in_soak({"drain": 0}, SHOP),
+        ({"drain": 0}, [*SHOP, "kubectl expose deployment shop", "load service/default/web 1"]),
+        ({"drain": 0}, SHOP),
         ({"drain": 900}, ["kubectl create pdb web --selector=app=web --min-available=3"]),
         ({"spike": 900, "lost-dependency": 900}, []),
-        in_soak({"rollout": 900}, [*SHOP, "kubectl expose deployment shop", "kubectl rollout pause deployment web"]),
+        ({"rollout": 900}, [*SHOP, "kubectl expose deployment shop", "kubectl rollout pause deployment web"]),
     ],
     ids=["decoy Service", "workload without a Service", "blocked drain", "not judged", "one target not judged"],
 )

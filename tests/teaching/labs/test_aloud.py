@@ -31,7 +31,6 @@ def test_axe_finds_nothing_in_a_drill(empty_machine: Machine, browser: Browser) 
     page.close()
 
 
-@pytest.mark.soak
 def test_a_failed_task_shows_its_feedback_and_what_to_review(empty_machine: Machine, browser: Browser) -> None:
     empty_machine.manage("drill", "start", "save-container-logs", "--seed", "1")
     with browser.new_page(viewport={"width": 1366, "height": 650}, reduced_motion="reduce") as page:

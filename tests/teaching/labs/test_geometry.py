@@ -1,7 +1,7 @@
 """No pane overlaps another and no label is cut off in the steps of the built-in labs, at each viewport.
 
 One test checks the first step with each combination of cluster shape, layout and level. On the same pages, axe-core checks
-one step of each kind. Another test checks every step. Only `make soak` runs this file.
+one step of each kind. Another test checks every step. `make check` opens one lab.
 """
 
 from collections.abc import Callable, Iterable, Iterator
@@ -17,6 +17,7 @@ from core.teaching.exercise_format.loading.registry import builtin_folders
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.exercise_format.steps import KINDS
 from tests.support.machine import ClusterClient, Machine, eventually
+from tests.support.soak import sweep
 from tests.support.teaching.labs.catalog import shared_lab
 from tests.support.teaching.labs.column import go_on
 from tests.support.web.dashboard.geometry import VIEWPORTS, cut_off_labels, overlapping_panes
@@ -181,8 +182,7 @@ def check_steps(page: Page, machine: Machine, lab: Lab, measured: list[int], for
     assert not problems, "\n".join(problems)
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("name", CHOSEN | FOR_AXE)
+@pytest.mark.parametrize("name", sweep(CHOSEN | FOR_AXE, ["nobody-overwrites-me"]))
 def test_steps_fit_each_viewport_and_are_accessible(page: Page, empty_machine: Machine, name: str) -> None:
     check_steps(page, empty_machine, LABS[name], CHOSEN.get(name, []), FOR_AXE.get(name, []))
 

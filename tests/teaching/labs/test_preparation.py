@@ -247,7 +247,6 @@ def test_earned_points_and_the_own_state_stay(start, client):
     assert (graded(learner), exists("mine")) == (([1, 1, 0], []), True)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("guess", ["", "1"])
 def test_questions_see_the_replayed_history_but_get_no_answers(start, guess):
     learner = start(GUESS, CREATE, COUNT, Create="> kubectl create configmap made\nother output")
@@ -266,10 +265,10 @@ def test_questions_see_the_replayed_history_but_get_no_answers(start, guess):
     ("step", "shown", "answer"),
     [
         (COUNT, "1 writes", "1"),
-        in_soak(NAME, "kine", "kine"),
-        in_soak(ORDER, "One → Two", "a b"),
+        (NAME, "kine", "kine"),
+        (ORDER, "One → Two", "a b"),
         (FIND, "<strong>scheduler", "scheduler"),
-        in_soak(BUILD, "return None", "def reconcile(key, api): pass"),
+        (BUILD, "return None", "def reconcile(key, api): pass"),
     ],
     ids=["observe", "write", "order", "diagnose", "build"],
 )
@@ -351,7 +350,6 @@ def test_failure_changes_nothing(start, monkeypatch, patch, message):
     assert not learner.run.steps["Save"]["was_supplied"]
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("action", ["cancel", "on", "over"])
 def test_result_of_a_withdrawn_request_is_dropped(start, queue, monkeypatch, action):
     learner, run_job = start(CREATE, END), preparation._run_job

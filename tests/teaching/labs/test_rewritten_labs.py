@@ -18,7 +18,6 @@ from core.teaching.runs.grading import grade
 from core.teaching.runs.progress import progress_of
 from core.teaching.runs.result import lab_of
 from core.web.common.access.visitor import Visitor
-from tests.support.soak import in_soak
 from tests.support.teaching.classroom.assignments import GOAL, QUESTION, Assigned
 from tests.support.teaching.labs.custom_lab import write_lab
 from tests.support.upgrade.clusters import FIXTURES
@@ -91,7 +90,7 @@ def test_a_submission_of_the_first_release_keeps_its_grade(rewrite):
         assert [row.passed for row in grade(file).rows] == [True] * 10
 
 
-@pytest.mark.parametrize("has_started", [True, in_soak(False)])
+@pytest.mark.parametrize("has_started", [True, False])
 def test_a_regrade_moves_to_a_rewritten_lab_only_before_anyone_starts(rewrite, has_started):
     work = Assigned(f"lab/{NAME}")
     edition = Assignment.objects.get().edition

@@ -239,7 +239,6 @@ def test_a_phone_has_the_result_in_the_lesson(learner: Learner) -> None:
     expect(learner.page.locator("#step-explanation")).to_be_visible()
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("script", ["location.reload()", "location.href = document.body.dataset.text"])
 def test_the_grade_does_not_wait(learner: Learner, script: str) -> None:
     learner.stall_the_diagram()

@@ -1,6 +1,5 @@
 """The lab page in a browser: glossary tooltips, and a program that is typed, saved as a draft, run and submitted."""
 
-import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from core.lib.glossary import find_term
@@ -37,7 +36,6 @@ def check_glossary(page: Page) -> None:
     page.keyboard.press("Escape")
 
 
-@pytest.mark.soak
 def test_program_is_typed_kept_and_run(empty_machine: Machine, browser: Browser) -> None:
     page = browser.new_page(viewport={"width": 1440, "height": 900}, has_touch=True)
     problems: list[str] = []

@@ -17,7 +17,6 @@ FILES = re.findall(r"`(\S+)`:\n\n```\w+\n(.*?)```", FIRST, re.DOTALL)
 CHECK, UP = (shlex.split(line) for line in re.findall(r"^\./manage\.py (.*)", FIRST, re.MULTILINE))
 
 
-@pytest.mark.soak
 def test_first_lab_is_made_as_the_document_says(tmp_path: Path) -> None:
     for name, text in FILES:
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)

@@ -18,7 +18,6 @@ script: |
 """
 
 
-@pytest.mark.soak
 def test_a_copied_link_opens_in_another_profile(empty_machine: Machine, browser: Browser) -> None:
     home = f"http://127.0.0.1:{empty_machine.port}"
     with browser.new_page(viewport=LAPTOP, permissions=["clipboard-read", "clipboard-write"]) as page:

@@ -59,7 +59,6 @@ def do_exercise(page: Page, commands: str, instructions: str, output: str) -> No
     expect(screen).to_have_text("~/bakery$", timeout=PATIENCE)
 
 
-@pytest.mark.soak
 def test_a_student_follows_an_uploaded_course(tmp_path: Path) -> None:
     exercises = EXERCISE.findall((KIT / "README.md").read_text())
     assert len(exercises) == 6

@@ -78,7 +78,6 @@ def test_a_link_that_scrolls_below_the_pointer_takes_no_highlight(page: Page) ->
         assert (page.locator("#spotlight").get_attribute("data-on") == "true") == is_lit
 
 
-@pytest.mark.soak
 def test_an_incident_shows_its_cause_which_the_keyboard_can_fix(machine: Machine, open_page: Page) -> None:
     page = open_page
     expect(page.locator("#faults")).to_have_text("Healthy")

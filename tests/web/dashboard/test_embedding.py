@@ -36,7 +36,6 @@ def browser() -> Iterator[Browser]:
         yield started
 
 
-@pytest.mark.soak
 def test_allowed_site_shows_the_live_diagram_until_the_link_is_revoked(
     page: Page, machine: Machine, browser: Browser
 ) -> None:

@@ -18,7 +18,6 @@ def write_over(page: Page, line: str, text: str) -> None:
     page.keyboard.type(text)
 
 
-@pytest.mark.soak
 def test_manifest_is_applied_from_the_menu(page: Page) -> None:
     from_menu(page, "Apply").click()
     page.get_by_role("button", name="Deployment", exact=True).click()

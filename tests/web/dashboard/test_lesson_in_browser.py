@@ -1,6 +1,7 @@
-"""The lesson pane in a laptop's window. The tests share one run of a small lab."""
+"""The lesson pane in a laptop's window. Each test runs its own copy of a small lab."""
 
 from collections.abc import Iterator
+from itertools import count
 
 import pytest
 from playwright.sync_api import Browser, Page, expect
@@ -10,9 +11,8 @@ from tests.support.machine import Machine
 from tests.support.teaching.labs.solved_lab import CARD
 from tests.support.web.dashboard.staging import stage
 
-pytestmark = pytest.mark.soak
-
 PATIENCE = 60_000
+COPIES = count()
 OBJECTS = """
 ---
 {apiVersion: v1, kind: ConfigMap, metadata: {name: one}}
@@ -84,27 +84,22 @@ SELECT_UP_TO = """(row) => new Promise((done) => {
 })"""
 
 
-@pytest.fixture(scope="module")
-def lab_run(machine: Machine, browser: Browser) -> Iterator[tuple[Page, list[str]]]:
-    (folder := machine.data / "labs" / "upload" / "lesson-pane").mkdir(parents=True, exist_ok=True)
+@pytest.fixture
+def page(machine: Machine, browser: Browser) -> Iterator[Page]:
+    name = f"lesson-pane-{next(COPIES)}"
+    (folder := machine.data / "labs" / "upload" / name).mkdir(parents=True)
     (folder / "lab.yaml").write_text(CARD + OBJECTS)
     (folder / "lesson.md").write_text(LESSON)
     with stage(machine, browser) as (page, problems):
         page.set_viewport_size({"width": 1366, "height": 650})
         page.goto(f"http://127.0.0.1:{machine.port}/labs/")
-        page.locator('form[action$="/lesson-pane/"] button').first.click()
+        page.locator(f'form[action$="/{name}/"] button').first.click()
         expect(page.locator("#shell .xterm-rows")).to_contain_text("~$", timeout=PATIENCE)
-        yield page, problems
+        yield page
+        assert problems == []
 
 
-@pytest.fixture
-def page(lab_run: tuple[Page, list[str]]) -> Iterator[Page]:
-    page, problems = lab_run
-    problems.clear()
-    yield page
-    assert problems == []
-
-
+@pytest.mark.soak
 def test_only_commands_wrap_and_their_button_takes_no_row(page: Page) -> None:
     block = page.locator("#lab .typed").first
     expect(block.locator(".command-line")).to_contain_text(["cat", "kubectl"])
@@ -113,10 +108,12 @@ def test_only_commands_wrap_and_their_button_takes_no_row(page: Page) -> None:
     assert block.bounding_box() == block.locator("pre").bounding_box()
 
 
+@pytest.mark.soak
 def test_a_selection_can_end_at_the_terminal(page: Page) -> None:
     page.locator(".xterm-accessibility-tree > div").first.evaluate(SELECT_UP_TO)
 
 
+@pytest.mark.soak
 def test_the_lessons_styles_leave_the_incident_pane_alone(page: Page) -> None:
     page.locator("#incident-list").evaluate("(list) => { list.innerHTML = '<div class=incident><ul><li>'; }")
     expect(page.locator("#incident-list li")).to_have_css("display", "list-item")
@@ -131,6 +128,7 @@ def test_a_node_gets_a_command_only_after_a_confirmation(page: Page) -> None:
     expect(screen).to_contain_text("runs on the workstation")
 
 
+@pytest.mark.soak
 def test_a_reload_keeps_the_view(page: Page) -> None:
     page.locator('[data-scope="all"]').click()
     page.reload()
@@ -141,6 +139,7 @@ def test_a_reload_keeps_the_view(page: Page) -> None:
     expect(page.locator("body")).to_have_attribute("data-level", "components")
 
 
+@pytest.mark.soak
 def test_errors_hints_results_and_goals_come_into_sight(page: Page) -> None:
     answer, error, goals = (page.locator(f"#lab {each}") for each in (".number input", ".problem", ".findings"))
     answer.fill("1.27.5")

@@ -19,7 +19,6 @@ KEEP_SOCKETS = """() => {
 RUN = "(command) => document.dispatchEvent(new CustomEvent('terminal:run', { detail: { command } }))"
 
 
-@pytest.mark.soak
 def test_a_learner_generates_edits_and_applies_a_manifest(page: Page) -> None:
     screen, editor = page.locator("#shell .screen:visible .xterm-rows"), page.locator("#file-editor")
     status = page.locator("#shell [data-status]")

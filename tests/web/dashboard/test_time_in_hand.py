@@ -11,7 +11,6 @@ from tests.support.web.dashboard.menus import action, from_menu, revealed
 from tests.support.web.dashboard.staging import keep_event_log_open
 
 
-@pytest.mark.soak
 def test_reset_undoes_a_fault_and_another_ending_stands_beside_the_first(page: Page) -> None:
     page.locator('#picture [data-inspect="scheduler/"]').first.click()
     page.locator("#inspector").get_by_role("button", name="Kill", exact=True).click()
@@ -124,7 +123,6 @@ def test_speed_is_set_by_a_click(open_page: Page) -> None:
     expect(page.locator('#speeds [data-speed="1"]')).to_have_attribute("aria-pressed", "true")
 
 
-@pytest.mark.soak
 def test_who_drags_back_sees_the_old_leader_and_finds_the_present_again(machine: Machine, page: Page) -> None:
     expect(page.locator("#quorum")).to_have_attribute("title", re.compile("^3 of 3 running"))
     leader = page.locator("#picture .member.leader")

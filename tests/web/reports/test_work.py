@@ -72,7 +72,6 @@ def test_the_diagram_has_each_finding_on_its_field_and_no_secret():
         assert value not in json.dumps(diagrams)
 
 
-@pytest.mark.soak
 def test_an_incident_is_german_for_a_german_reader():
     crashing = MANIFEST.replace(
         b"example.com/acme/web:1", b"busybox:1.36\n          command: [sh, -c, 'echo $PASSWORD; exit 1']"

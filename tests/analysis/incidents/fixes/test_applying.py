@@ -36,8 +36,8 @@ def fix_in(world: World) -> Fix:
     "steps",
     [
         [CRONJOB.format("busybx"), FORBID],
-        in_soak([CRONJOB.format("busybx")]),
-        in_soak([CRONJOB.format("busybox"), 90, "set image cronjob/a a=busybx"]),
+        [CRONJOB.format("busybx")],
+        [CRONJOB.format("busybox"), 90, "set image cronjob/a a=busybx"],
     ],
     ids=["one-job", "several-jobs", "worked-before"],
 )

@@ -137,7 +137,6 @@ def labels_in(deployment):
     return deployment["spec"]["template"]["metadata"]["labels"]
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
     ("options", "sentence"),
     [
@@ -169,7 +168,6 @@ def test_a_client_trusts_the_same_certificates():
     assert SUCCEEDED in result.fix.result
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
     ("line", "sentence"),
     [
@@ -332,7 +330,6 @@ def wordpress_without_user():
     return [f"run mysql --image=mysql:8.4 {account} --port=3306 --expose", blog, "expose deploy blog --port=80", 70]
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
     ("line", "steps", "title"),
     [

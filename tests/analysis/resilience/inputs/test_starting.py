@@ -80,7 +80,6 @@ def test_an_incident_hides_a_secret_that_the_container_prints(value):
     assert "echo error" not in str(baseline.start_incident)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
     ("case", "line", "change"),
     [

@@ -14,7 +14,6 @@ OUTAGE = Outcome(failed=100, outage_s=50, outage_share=1.0)
 SLOW = replace(OUTAGE, outage_s=100, had_no_ready_pod=True, starts_s=[27], stop_s=27)
 
 
-@pytest.mark.soak
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize("design", sweep(recordings.DESIGNS, ["one-replica"]))
 def test_a_design_has_the_outcomes_of_a_real_cluster(design):

@@ -14,7 +14,6 @@ from tests.support.compare.sequences.sides import Outcome
 RUN = "compare-000000"
 
 
-@pytest.mark.soak
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize("path", transcripts.TRANSCRIPTS, ids=lambda path: path.stem)
 def test_a_sequence_has_the_output_of_a_real_control_plane(path: Path) -> None:

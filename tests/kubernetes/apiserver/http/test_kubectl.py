@@ -279,7 +279,6 @@ def test_logs_are_read_and_followed(kubectl: Kubectl) -> None:
     kubectl("delete", "pod", "counter", "--grace-period=1")
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
     ("manifest", "name", "done"),
     [

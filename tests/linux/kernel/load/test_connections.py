@@ -175,7 +175,6 @@ def test_connections_move_when_the_server_closes_them(image, rate, limit):
     assert f"closes them after {limit} requests" in output(world)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("total", [50, in_soak(60)])
 @pytest.mark.parametrize(
     ("tool", "keeps"), [("hey", True), ("hey -disable-keepalive", False), ("ab -k", True), ("ab", False)]

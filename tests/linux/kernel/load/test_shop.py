@@ -7,7 +7,6 @@ from core.simulator.engine.history.rewind import rewound
 from core.simulator.engine.lifecycle import checkpoint, suspension
 from tests.support.linux.kernel.interruptions import exported, forked, killed
 from tests.support.linux.kernel.load.shop import change, failing, fault, scale, set_env, shop, tasks_of, totals
-from tests.support.soak import in_soak
 from tests.support.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -137,7 +136,7 @@ def test_a_rollout_fails_requests_through_the_ingress_unless_it_waits(lifecycle,
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("has_checkpoint", [True, in_soak(False)])
+@pytest.mark.parametrize("has_checkpoint", [True, False])
 def test_a_rewind_has_the_load_of_that_time(has_checkpoint):
     world = shop()
     if has_checkpoint:

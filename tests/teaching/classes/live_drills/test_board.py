@@ -88,7 +88,6 @@ def test_the_requests_of_a_teams_own_clients_and_services_do_not_count(start):
     assert busy.failed == pytest.approx(idle.failed, abs=2 * RATE)
 
 
-@pytest.mark.soak
 def test_totals_are_compared_at_the_slowest_clock(start):
     clusters = start(teams=2)
     clusters.run_to(45)
@@ -155,7 +154,6 @@ def test_the_board_keeps_what_it_has_read_after_the_clusters_are_gone(start):
     assert (before.rows[0].changes, before.rows[0].checks) == ([40], 2)
 
 
-@pytest.mark.soak
 def test_counts_that_the_journal_has_deleted_count_for_no_team(start):
     clusters = start(teams=2)
     clusters.repair(1)

@@ -220,7 +220,6 @@ def test_an_early_end_keeps_later_events_secret_and_reports_other_changes(room, 
     assert "not comparable" in file
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("avoids_events", [False, True])
 def test_a_team_that_avoids_an_event_is_not_comparable(room, avoids_events):
     lifecycle.resume(room.live)

@@ -31,7 +31,6 @@ from core.teaching.drills.starting import drill_named
 from core.teaching.parsing.text import displayed_text, inline_html
 from core.teaching.scripts import checks
 from core.terminal.workstation.watched_log import KEPT_SECONDS
-from tests.support.soak import in_soak
 from tests.support.teaching.classroom.live import OUTAGE
 from tests.support.teaching.classroom.live_debrief import debriefing
 
@@ -201,7 +200,7 @@ def test_commands_stay_text_name_no_student_and_go_with_their_author(debriefing)
     assert f"Created ConfigMap {room.clusters.namespace}/•••" in expired
 
 
-@pytest.mark.parametrize("is_finished", [in_soak(False), True])
+@pytest.mark.parametrize("is_finished", [False, True])
 def test_the_debrief_names_no_removed_or_renamed_student(debriefing, is_finished):
     room = debriefing(teams=3)
     removed, renamed = room.room.enrollment(2), room.room.enrollment(3)

@@ -16,7 +16,7 @@ from core.teaching.drills.session import DrillSession
 from core.teaching.runs.result import lab_of
 from core.web.dashboard.feed.batches import Position
 from core.web.dashboard.feed.reader import FeedReader
-from tests.support.soak import in_soak, sweep
+from tests.support.soak import sweep
 from tests.support.teaching.classroom.live import LiveRoom
 from tests.support.teaching.classroom.live_clusters import LiveClusters
 from tests.support.teaching.classroom.live_set_ups import set_ups  # noqa: F401
@@ -215,7 +215,7 @@ def test_each_fault_fails_requests_of_a_repaired_cluster(room, clusters, fault):
     assert clusters.journal_failures(1) > before + 200
 
 
-@pytest.mark.parametrize(("is_repaired", "stage"), [in_soak(True, ""), (False, "now")])
+@pytest.mark.parametrize(("is_repaired", "stage"), [(True, ""), (False, "now")])
 def test_the_check_judges_the_ticket_although_the_team_has_cordoned_the_dead_node(room, clusters, is_repaired, stage):
     if is_repaired:
         clusters.repair(1)

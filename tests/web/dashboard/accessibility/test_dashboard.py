@@ -56,7 +56,6 @@ def test_each_stage_of_a_failure_is_announced_once():
         ]
 
 
-@pytest.mark.soak
 def test_a_failure_is_announced_only_after_a_prediction():
     healthy, failed = recorded((3, "kill node/worker-2"))
     with opened(healthy) as dashboard:

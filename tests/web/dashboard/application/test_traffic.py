@@ -37,7 +37,6 @@ def card_of(document: Document, subject: str) -> Card:
     return next(card for card in document.cards if subject in card.subjects)
 
 
-@pytest.mark.soak
 def test_callers_are_joined_to_their_targets_or_to_what_refuses_them() -> None:
     document = document_of(view_of(failing_clients()), Query())
     assert ("good", "", "web") in lines_of(document, "met")

@@ -255,7 +255,6 @@ def test_the_challenge(visit: Visit) -> None:
     one.judge("challenges/run.html")
 
 
-@pytest.mark.soak
 def test_a_resilience_report(visit: Visit, tmp_path: Path) -> None:
     one = visit("laptop")
     one.page.goto("resilience/")
@@ -652,7 +651,6 @@ def overloaded(machine: Machine) -> Iterator[None]:
             database.execute("DELETE FROM core_serverload")
 
 
-@pytest.mark.soak
 def test_an_exam_a_debrief_and_a_game_day(visit: Visit) -> None:
     one, phone = visit("laptop"), visit("phone")
     one.page.goto("exams/ckad-short/?seed=1")

@@ -15,6 +15,7 @@ import pytest
 from playwright.sync_api import Browser, BrowserContext, Page, expect
 
 from tests.support.axe import violations
+from tests.support.soak import sweep
 from tests.support.web.dashboard.pictures.states import SIZES, STATES, Story, slug
 
 KNOWN = Path(__file__).parent / "known"
@@ -68,8 +69,7 @@ def screenshot(page: Page) -> str:
     return "data:image/png;base64," + page.context.new_cdp_session(page).send("Page.captureScreenshot", options)["data"]
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("name", STATES)
+@pytest.mark.parametrize("name", sweep(STATES, ["a node"]))
 def test_state_is_shown(
     name: str,
     album: str,

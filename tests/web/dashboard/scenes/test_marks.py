@@ -38,7 +38,6 @@ def test_the_application_view_names_a_broken_node_or_component(target, name):
         expect(page.locator("#application-incident:visible")).to_contain_text(name, ignore_case=True)
 
 
-@pytest.mark.soak
 def test_an_open_part_hides_its_marks_during_a_question():
     responses = record(["open-node"])["open-node"]
     with chromium(full_frame_rate=True, level="") as browser, opened(browser, SCENES["open-node"], responses) as page:

@@ -102,7 +102,6 @@ def test_node_fits_and_offers_buttons_selection_and_highlights(recorded: Respons
         assert page.locator(".open-node").get_attribute("data-version") in sent.value.url
 
 
-@pytest.mark.soak
 def test_prediction_hides_the_containers_and_rules(recorded: Responses, browser: Browser) -> None:
     with opened(browser, SCENE, recorded) as page:
         facts = [page.locator(f"#part .node-{name}").first for name in ("container", "steps", "service")]
