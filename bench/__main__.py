@@ -15,6 +15,8 @@ RESULTS = Path(__file__).parent / "results.json"
 def main() -> None:
     budgets = budgets_for(STUDENTS)
     wanted = set(sys.argv[1:])
+    if unknown := wanted - budgets.keys():
+        sys.exit(f"Unknown figure {min(unknown)}; choose from {', '.join(budgets)}")
     results: dict[str, float] = {}
     print(f"{'figure':36} {'measured':>12} {'budget':>12}  verdict", flush=True)
     for name, value in measure(wanted):

@@ -24,6 +24,15 @@ def test_make_bench_stores_all_figures_and_then_names_the_missed_ones(monkeypatc
     assert "mib_per_node" in bench.RESULTS.read_text()
 
 
+def test_a_mistyped_figure_is_refused_and_keeps_the_last_results(monkeypatch, tmp_path):
+    monkeypatch.setattr(bench, "RESULTS", tmp_path / "results.json")
+    monkeypatch.setattr(sys, "argv", ["bench", "restart_redy_s"])
+    bench.RESULTS.write_text("earlier")
+    with pytest.raises(SystemExit, match=r"^Unknown figure restart_redy_s; choose from .*restart_ready_s"):
+        bench.main()
+    assert bench.RESULTS.read_text() == "earlier"
+
+
 def test_the_median_of_the_rounds_decides():
     print_with_budgets({"wake_s": {"ours": [0.5, 9, 0.5]}}, "ours")
     with pytest.raises(SystemExit, match="wake_s"):
