@@ -20,7 +20,7 @@ from core.lib.kube.resources import find_by_kind
 from tests.support.machine import Machine, eventually
 from tests.support.system.recordings import FILES, TOOL
 
-pytestmark = [pytest.mark.system, pytest.mark.timeout(900)]
+pytestmark = [pytest.mark.system, pytest.mark.soak, pytest.mark.timeout(900)]
 
 OLD_HISTORY = (
     20  # seconds spent on making history old: most of a minute is needed for it to be forgotten, elsewhere tested
@@ -49,25 +49,35 @@ CHANGED_IN_1_37 = {
 BY_THE_SECOND = "$.metadata.managedFields (order)"
 """Kubernetes sorts these entries by their time in whole seconds, so the order depends on when a second begins."""
 
+DURING_A_ROLLOUT = "117"
+"""With the profile `instant`, the rollout can end before this request. Other recordings need Pods that start at once."""
+
 
 @pytest.fixture(scope="module")
 def told() -> dict[str, str]:
     """What became of each recording, by its number: its word and what differed."""
     with Machine("--no-demo") as machine:
-        machine.manage("cluster", "create", "ref", "--workers", "4", "--profile", "instant")
-        client = machine.cluster("ref")
-        eventually(lambda: len(client.get("/api/v1/nodes")["items"]) == 4)
-        done = subprocess.run(
-            [
-                *(sys.executable, str(TOOL), "--server", client.url, "--files", str(FILES)),
-                *("--token", str(client.session.headers["Authorization"]).removeprefix("Bearer ")),
-                *("--age", str(OLD_HISTORY)),
-            ],
-            capture_output=True,
-            text=True,
-            check=False,
-        )
-        assert " alike (held out: " in done.stdout, done.stdout + done.stderr
+        found = replay(machine, "instant", "--age", str(OLD_HISTORY))
+        found[DURING_A_ROLLOUT] = replay(machine, "classroom", "--only", DURING_A_ROLLOUT)[DURING_A_ROLLOUT]
+    return found
+
+
+def replay(machine: Machine, profile: str, *options: str) -> dict[str, str]:
+    machine.manage("cluster", "create", profile, "--workers", "4", "--profile", profile)
+    client = machine.cluster(profile)
+    eventually(lambda: len(client.get("/api/v1/nodes")["items"]) == 4)
+    done = subprocess.run(
+        [
+            *(sys.executable, str(TOOL), "--server", client.url, "--files", str(FILES)),
+            *("--token", str(client.session.headers["Authorization"]).removeprefix("Bearer ")),
+            *options,
+        ],
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+    last_line = f" {DURING_A_ROLLOUT}-" if "--only" in options else " alike (held out: "
+    assert last_line in done.stdout, done.stdout + done.stderr
     found: dict[str, str] = {}
     number = ""
     for line in done.stdout.splitlines():
@@ -79,7 +89,6 @@ def told() -> dict[str, str]:
     return found
 
 
-@pytest.mark.soak
 def test_every_recorded_answer_is_alike(told: dict[str, str]) -> None:
     different = {number: what for number, what in told.items() if number not in MISSING_BEFORE and unlike(number, what)}
     assert not different, "\n".join(f"{number}: {what}" for number, what in different.items())
@@ -92,7 +101,6 @@ def unlike(number: str, what: str) -> bool:
     return word == "differs" and not (lines and all(line.strip().startswith(expected) for line in lines))
 
 
-@pytest.mark.soak
 def test_most_recordings_were_compared(told: dict[str, str]) -> None:
     assert sum(what == "same" for what in told.values()) > 150
 
