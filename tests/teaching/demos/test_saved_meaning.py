@@ -30,6 +30,7 @@ metadata: {name: web}
 spec: {type: NodePort, selector: {app: web}, ports: [{port: 5432}]}
 EOF"""
 SETTINGS = "--from-literal=port=5432 --from-literal=type=NodePort --from-literal=name=web --from-literal=app=web"
+REFUSAL = re.compile(r"rror|is invalid")  # kubectl reports an invalid object without the word "error"
 
 
 def failing(response):
@@ -210,7 +211,7 @@ def test_each_command_of_a_random_session_keeps_its_result_or_is_listed(client, 
             elif name not in [each["metadata"]["name"] for each in world.all("configmaps", "default")]:
                 kubectl(world, f"create configmap {name}")
     response = save(client, world)
-    results = {line.partition(";")[0]: "rror" in output for line, output in played(response, tmp_path)}
+    results = {line.partition(";")[0]: bool(REFUSAL.search(output)) for line, output in played(response, tmp_path)}
     for marker, status in statuses.items():
         is_listed = any(f"{marker};" in note for note in omissions(response))
         assert results.get(marker) == bool(status) or (is_listed and not results.get(marker)), response.text
