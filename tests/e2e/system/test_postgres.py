@@ -39,7 +39,7 @@ def run_on_postgresql(*files):
     with tempfile.TemporaryDirectory() as folder, postgres(Path(folder)) as url:
         migrate(url)
         run("createdb", f"--maintenance-db={url}", "--template=viz", "test_viz")
-        command = [sys.executable, "-m", "pytest", "-q", "--reuse-db", "-p", "no:cacheprovider", *files]
+        command = [sys.executable, "-m", "pytest", "-q", "-m", "", "--reuse-db", "-p", "no:cacheprovider", *files]
         result = subprocess.run(
             command, cwd=ROOT, env=os.environ | {"DATABASE_URL": url}, capture_output=True, text=True
         )
