@@ -97,12 +97,16 @@ wheel: setup ## build the wheel into dist/
 
 ##@ Test
 
+NO_PATH = $(if $(filter command,$(origin TESTS)),$(error Only `make soak` takes TESTS. Run `$(VENV)/bin/pytest $(TESTS)`))
+
 # Importing the other test files would take longer than most of these tests.
 test: setup ## run the quick tests; needs only Python
+	$(NO_PATH)
 	@$(PYTEST) $(BY_FILE) --maxprocesses 3 -m "quick and not system and not soak" $$(grep -rlw --include='test_*.py' mark.quick tests)
 
 # Lint and the downloads would leave cores idle, so they run beside the quick tests.
 check: setup ## run lint and all tests except the soak, as CI does
+	$(NO_PATH)
 	@status=0; \
 	  $(MAKE) --no-print-directory --keep-going --jobs test test-tools lint || status=$$?; \
 	  $(MAKE) --no-print-directory test-rest || status=$$?; \
@@ -113,7 +117,7 @@ test-rest: test-tools $(JS_CHECKS)
 
 # pytest exits with 5 if the path has no test with that marker.
 soak: test-tools $(JS_CHECKS) ## run more seeds, sizes and sweeps (TESTS=path); takes hours
-	@$(PY) -m tests.support.system.recordings
+	@$(PY) -m tests.support.system.recordings $(TESTS)
 	@$(PYTEST) --dist worksteal -m soak $(TESTS); status=$$?; \
 	  if [ $$status = 5 ]; then echo "The soak has no test there."; status=0; fi; \
 	  $(if $(TESTS),,$(PY) -m tests.support.histories || status=$$?;) \
