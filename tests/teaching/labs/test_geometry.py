@@ -29,6 +29,7 @@ MATRICES = ("connections", "permissions")
 NOT_IN_BUILT_IN_LABS = {"write", "resilience", "experiment", *(kind.kind for kind in DRILL_STEPS)}
 SMALL_LAPTOP: ViewportSize = {"width": 1366, "height": 650}
 PICTURE = ":is(#drawing, #application > [data-scrolls], #matrix):visible"
+WHILE_PAUSED = ("Resume the clock", "Step")  # they appear only because `start` pauses the cluster
 REDRAWS_MAX = 100  # a busy server can take many frames to send what a step draws
 REDRAWN = "() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))"
 
@@ -143,7 +144,7 @@ def problems_in_a_low_window(page: Page) -> Iterator[str]:
             yield f"the picture is {height} pixels high"
     expect(page.locator("#manifest-editor textarea:visible")).to_have_count(0)  # until the editor has loaded
     controls = visible_controls(page, outside="#stage, .prose, .question")
-    controls = [name for name in controls if name != "Resume the clock"]  # only because `start` pauses the cluster
+    controls = [name for name in controls if name not in WHILE_PAUSED]
     if len(controls) > 12:
         yield f"too many controls besides the step's text and answers: {controls}"
 
@@ -199,6 +200,10 @@ def test_a_step_offers_its_manifest_only_while_the_editor_does_not_show_it(page:
     lab = LABS["the-gatekeepers"]
     page.goto(start(empty_machine, lab, skipped=[step.id for step in lab.steps].index("Five lines")))
     link = page.get_by_role("link", name="Open in the editor")
+    expect(page.locator("#manifest-editor .cm-content")).to_contain_text("small")
+    expect(page.get_by_role("button", name="Close the editor")).to_be_hidden()
+    page.locator("#menu > summary").press("Enter")
+    page.get_by_role("button", name="Show all controls").press("Enter")
     for _ in range(2):
         expect(page.locator("#manifest-editor .cm-content")).to_contain_text("small")
         expect(link).to_be_hidden()
