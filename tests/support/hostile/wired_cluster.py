@@ -33,14 +33,11 @@ class Variant:
 
     place: Place
     change: Change
+    is_of_status: bool  # written through the subresource
 
     def __str__(self) -> str:
         resource, _, name = self.place
         return f"{resource}/{name} {self.change}"
-
-    @property
-    def is_of_status(self) -> bool:
-        return self.change.path[0] == "status"
 
 
 @played_once
@@ -148,7 +145,9 @@ def all_variants(world: World) -> list[Variant]:
         row = _row(world, place[0])
         schema = row.schema if isinstance(row, CustomResource) else definition_of(row)
         whole = obj | {"status": statuses[place]} if place in statuses else obj
-        variants += [Variant(place, change) for change in changes_of(whole, schema, extended[row.name])]
+        for change in changes_of(whole, schema, extended[row.name]):
+            is_of_status = place in statuses and change.path[0] == "status"
+            variants.append(Variant(place, change, is_of_status))
     return variants
 
 
