@@ -98,6 +98,22 @@ def test_a_workload_adopts_a_restored_revision(stage, resource, workload):
     assert controller_of(stage.get(history.RESOURCE, "default", "restored"))
 
 
+@pytest.mark.parametrize(
+    ("resource", "workload"), [("daemonsets.apps", daemon_set()), ("statefulsets.apps", stateful_set())]
+)
+def test_a_workload_recreates_a_revision_that_it_had_released(stage, resource, workload):
+    stage.create(resource, workload)
+    stage.run(1)
+    (revision,) = stage.all(history.RESOURCE)
+    key = key_of(revision)
+    stage.patch(history.RESOURCE, *key, {"metadata": {"labels": dict.fromkeys(LABELS, "other")}})
+    stage.run(1)
+    assert controller_of(stage.get(history.RESOURCE, *key)) is None
+    stage.api("delete", history.RESOURCE, *key)
+    stage.run(1)
+    assert controller_of(stage.get(history.RESOURCE, *key))
+
+
 def test_a_stateful_set_recreates_the_claim_of_a_pending_pod(stage):
     stage.create("statefulsets.apps", stateful_set(1, volumeClaimTemplates=[CLAIM]))
     stage.run(1)

@@ -55,6 +55,19 @@ class PodOwner(Reconciler):
                 if key.namespace == event.key.namespace and self.selector(owner)(labels):
                     self.enqueue(key, event.revision)
 
+    def on_revision(self, event: WatchEvent) -> None:
+        """Enqueue a ControllerRevision's owners, and after a deletion also the workload that it is named after.
+
+        That workload keeps using a ControllerRevision that it has released, because the name is taken.
+        """
+        self.on_dependent(event)
+        if event.type != "DELETED":
+            return
+        name, _, _ = event.key.name.rpartition("-")
+        key = f"{event.key.namespace}/{name}"
+        if self.sets.by_key(key):
+            self.enqueue(key, event.revision)
+
     def requeue(self, key: str, wait: float, error: ApiError | None = None) -> Result | None:
         """End a reconciliation, and repeat it in `wait` seconds unless that is 0. Raises `error`, if there is one.
 

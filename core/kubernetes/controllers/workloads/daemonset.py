@@ -55,7 +55,7 @@ class DaemonSetController(PodOwner):
         """Watch DaemonSets, Pods, Nodes and ControllerRevisions."""
         super().start()
         self.nodes = self.watch("nodes", self.on_node)
-        self.revisions = self.watch(history.RESOURCE, self.on_dependent, **OWNER_INDEXES)
+        self.revisions = self.watch(history.RESOURCE, self.on_revision, **OWNER_INDEXES)
 
     def on_node(self, event: WatchEvent) -> None:
         """Enqueue every DaemonSet when a node is added or deleted, or when its labels or taints change."""

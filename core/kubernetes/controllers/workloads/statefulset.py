@@ -51,7 +51,7 @@ class StatefulSetController(PodOwner):
         """Watch StatefulSets, Pods, PersistentVolumeClaims and ControllerRevisions."""
         super().start()
         self.claims = self.watch(CLAIMS, self.on_claim)
-        self.revisions = self.watch(history.RESOURCE, self.on_dependent, **OWNER_INDEXES)
+        self.revisions = self.watch(history.RESOURCE, self.on_revision, **OWNER_INDEXES)
 
     def on_claim(self, event: WatchEvent) -> None:
         """Enqueue a claim's StatefulSet when another client creates or deletes the claim, or changes its owners."""
