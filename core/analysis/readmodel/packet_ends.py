@@ -9,6 +9,7 @@ from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
 from core.analysis.readmodel.network_state import ports_of
 from core.lib.kube.nodes import address_of
 from core.lib.kube.objects import Obj, key_of
+from core.lib.kube.pods import node_of
 from core.lib.kube.services import has_virtual_ip
 from core.lib.language import tr
 from core.simulator.engine.nodes.topology import DAEMONS
@@ -72,9 +73,9 @@ def of_service(service: Obj) -> End:
 
 
 def of_pod(view: ClusterView, pod: Obj) -> End:
-    """Raises NothingThere while it has no address."""
+    """Raises NothingThere while it has no address on a node."""
     key, address = key_of(pod), (pod.get("status") or {}).get("podIP")
-    if not address:
+    if not address or not node_of(pod):
         raise NothingThere(tr("Pod {name} has no IP address yet", name=key))
     return End(f"pod/{key}", pod["spec"]["nodeName"], address, next(iter(ports_of(view, pod)), USUAL_PORT), pod)
 

@@ -155,6 +155,16 @@ def test_kubectl_describes_a_cron_job_whose_active_job_has_no_name():
     assert re.search(r"Active Jobs: +, b", kubectl(world, "describe cronjob a"))
 
 
+def test_a_pod_with_an_address_but_no_node_gets_no_packet(client):
+    world = World(members=1, workers=1)
+    pod = create(world, "pods", "a", spec=POD | {"schedulerName": "none"})
+    status = {"phase": "Running", "podIP": "10.244.1.9", "podIPs": [{"ip": "10.244.1.9"}]}
+    world.api("update", "pods", "default", "a", pod | {"status": status}, subresource="status")
+    world.run(1)
+    panel = read(client, world, "inspect-subject", "packet", "node/worker-1,pod/default/a,,1")
+    assert "Pod default/a has no IP address yet" in panel.text
+
+
 def test_the_kubelet_releases_the_disk_of_a_pod_that_a_finalizer_keeps():
     world = World(members=1, workers=1)
     create(world, "persistentvolumeclaims", "data", spec=CLAIM)
