@@ -95,10 +95,19 @@ def _store(run: LabRun, lab: Lab, step: Step, state: Checkpoint | None, error: s
     if state is not None:
         newest = JournalEntry.objects.filter(cluster=row, kind=Continued.kind).latest("seq").seq
         kept = checkpoints.keep(run.cluster, SavedCheckpoint.Why.ASKED, step.id)
+        starts_lab = step.id == lab.steps[0].id and not record.kept
+        if starts_lab:
+            _drop_initial_state(run.cluster)
         record = replace(record, setup=newest, kept=kept.pk, began=here if record.passed is None else record.began)
     run.steps[step.id] = asdict(record)
     run.fog = hidden_parts(run, lab, list(row.components.values_list("target", flat=True)))
     run.save(update_fields=["steps", "fog"])
+
+
+def _drop_initial_state(cluster: Cluster) -> None:
+    """Make a reset return to the end of the first step's set-up. The cluster before it can meet later goals."""
+    automatic = (SavedCheckpoint.Why.BEGUN, SavedCheckpoint.Why.TIME)
+    SavedCheckpoint.objects.filter(cluster=cluster, why__in=automatic).delete()
 
 
 def play(state: Checkpoint, setup: Setup) -> Checkpoint:
