@@ -166,6 +166,8 @@ def _view(session: LabSession, place: int, record: Record, end: float) -> CelCon
         return None
     if judged.time < earliest(session.run.cluster) or _was_undone(session.run.cluster, judged):
         return None
+    if _precedes_hidden_setup(session.run.cluster, judged):
+        return None
     view = ClusterView.then(session.run.cluster, Then(judged.time, judged.revision, judged.seq))
     return replace(session.cel_context(place, view), sent=record.sent)
 
@@ -176,6 +178,13 @@ def _was_undone(cluster: Cluster, judged: Mark) -> bool:
     was_reset = entries.filter(seq__gt=judged.seq, kind=Continued.kind, data__how="reset").exists()
     writes = Revision.objects.filter(cluster=cluster, revision=judged.revision)
     return was_reset and not (entries.filter(seq=judged.seq).exists() and writes.exists())
+
+
+def _precedes_hidden_setup(cluster: Cluster, judged: Mark) -> bool:
+    """Whether the history starts again after `judged`. Times cannot tell, because the set-up also erases any reset."""
+    entries = JournalEntry.objects.filter(cluster=cluster)
+    has_later_setup = entries.filter(seq__gt=judged.seq, kind=Continued.kind, data__how="setup").exists()
+    return has_later_setup and not entries.filter(seq__lte=judged.seq).exists()
 
 
 def _has_simultaneous_fault(cluster: Cluster, judged: Mark | None) -> bool:

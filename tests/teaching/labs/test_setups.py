@@ -3,12 +3,14 @@
 import io
 
 import pytest
+from django.db.models import F
 
-from core.models import ClusterObject, Fault, JournalEntry
+from core.models import Cluster, ClusterObject, Fault, JournalEntry
 from core.simulator.engine.history import forks
 from core.teaching.runs import setup_runner
 from core.teaching.runs.grading import grade
 from core.teaching.scripts import jobs
+from core.web.dashboard.gallery import furnish
 from tests.support.teaching.labs.custom_lab import CARD, Learner, home, write_lab
 
 __all__ = ["home"]
@@ -78,6 +80,33 @@ def test_setup_runs_once_and_is_not_the_students_work(client, home, calls, monke
     assert state() == (0, 0)
     assert 'data-standing="open"' in learner.column()
     assert state() == (1, 1)
+
+
+def test_a_reset_keeps_the_setup_of_the_first_step(client, home):
+    lesson = LESSON.replace("title: Pause\n", "title: Pause\nsetup: |\n  > kubectl create configmap planted\n")
+    write_lab(home, lesson, CARD + "cluster_layout: kubeadm\n")  # this layout has a checkpoint from its creation
+    learner = Learner(client)
+    learner.do("on")
+    forks.go_back(learner.run.cluster)
+    assert state() == (0, 1)
+
+
+def test_a_pass_keeps_its_point_after_a_reset_and_a_hidden_setup(client, home):
+    def wait(seconds):
+        Cluster.objects.update(clock_base=F("clock_base") + seconds)
+
+    write_lab(home, LESSON.replace("setup: |", "hide_setup: true\nsetup: |"))
+    learner = Learner(client)
+    learner.column()
+    wait(100)
+    learner.fault("pause", "scheduler")
+    learner.column()
+    learner.do("on")
+    forks.go_back(learner.run.cluster)
+    learner.do("on")
+    furnish(Cluster.objects.get(), [{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "later"}}])
+    wait(200)  # the new history now covers the time of the pass
+    assert [row.points for row in grade(io.BytesIO(learner.submission())).rows] == [1, 0, 0]
 
 
 def test_hidden_setup_leaves_no_trace_and_a_failed_one_earns_nothing(client, home, calls):
