@@ -213,6 +213,7 @@ def test_a_step_offers_its_manifest_only_while_the_editor_does_not_show_it(page:
     page.locator("#pane-bar [data-pane-open=lesson]").click()
     expect(link).to_be_visible()
     page.set_viewport_size(VIEWPORTS["laptop"])
+    page.locator("#all-controls").dispatch_event("click")  # the shared page would remember the choice
     page.goto("about:blank")
     empty_machine.delete_clusters()
 
