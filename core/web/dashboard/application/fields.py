@@ -14,6 +14,7 @@ from core.lib.language import tr
 from core.web.dashboard.application.model import Row
 
 TEXT_MAX, ITEMS_MAX, DEPTH_MAX, ID_MAX = 32, 8, 4, 18
+IMAGE_MAX = 40  # enough for an image of the control plane
 HIDDEN = "•••"
 DIGEST_TAIL = re.compile(r"(?<=sha256:[0-9a-f]{12})[0-9a-f]{52}$")  # Docker also shows 12 digits
 IMAGES = "spec.template.spec.containers.*.image"
@@ -171,13 +172,14 @@ def field_row(path: Path, value: Any) -> Row:
     name = names[-2] if is_qualified else names[-1]
     short = SHORT_KEYS.get(".".join(names[-2:])) or SHORT_KEYS.get(name, name)
     key, note = f"{name if names[0] == 'data' else short}:", ""
+    most = TEXT_MAX
     match value:
         case {"backend": {"service": {"name": service, "port": dict(port)}}, "pathType": str(note)}:
             key, value = f"{value.get('path', '/')} →", f"{service}:{port.get('number') or port.get('name')}"
         case {"name": service, "port": number} if name == "backendRefs":
             key, value, note = "→", f"{service}:{number}", f"weight {text_of(value.get('weight', 1))}"
         case str() if name == "image" and names[0] == "spec" and len(value) > TEXT_MAX:
-            value = _short_image(value)
+            value, most = _short_image(value), IMAGE_MAX
         case {"verbs": verbs, "resources": resources}:
             key, value = f"{text_of(resources)}:", verbs
         case str() if name in ("imageID", "volumeName") and names[0] != "data":
@@ -197,12 +199,12 @@ def field_row(path: Path, value: Any) -> Row:
             value = f"{kind} {target}"
         case {"key": taint} if name in ("taints", "tolerations"):
             value, note = f"{taint}={value.get('value', '')}".removesuffix("="), text_of(value.get("effect", ""))
-    return Row(".".join(map(str, path)), shortened(key), shortened(text_of(value)), shortened(note), path=path)
+    return Row(".".join(map(str, path)), shortened(key), shortened(text_of(value), most), shortened(note), path=path)
 
 
 def _short_image(image: str) -> str:
     image = DIGEST_TAIL.sub("", image).removeprefix("docker.io/")
-    return f"…/{image.rpartition('/')[2]}" if len(image) > TEXT_MAX and "/" in image else image
+    return f"…/{image.rpartition('/')[2]}" if len(image) > IMAGE_MAX and "/" in image else image
 
 
 def _short_id(identifier: str) -> str:

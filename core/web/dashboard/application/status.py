@@ -23,7 +23,8 @@ from core.web.dashboard.feed.compact import attachment, compact, endpointslice
 from core.web.dashboard.feed.custom import status_of
 from core.web.dashboard.marks.pods import SUFFIX_LENGTH, is_off
 
-NAME_MAX = 26
+NAME_MAX = 34  # enough for a static Pod of the control plane, and the CRD of a Gateway
+HASHED_NAME_MAX = 26
 TONES: dict[str, Tone] = {
     "make": "wait",
     "wait": "wait",
@@ -140,7 +141,7 @@ class Statuses:
 def pod_name(pod: Obj) -> str:
     """Return a Pod's name. A long one loses its template hash first, as in `storefront x2k4p`."""
     name = key_of(pod).name
-    if len(name) > NAME_MAX:
+    if len(name) > HASHED_NAME_MAX:
         name = name.replace(f"-{labels_of(pod).get(TEMPLATE_HASH)}-", " ")
     return shortened(name, NAME_MAX, tail=SUFFIX_LENGTH)
 
