@@ -271,7 +271,8 @@ def test_long_values_many_keys_and_a_cycle_of_owners_fold(world):
     assert (len(document.cards), len(document.edges)) == (2, 2)
     card = document.cards[0]
     assert card.rows[-1].key == "and 294 more"
-    assert max(len(text) for row in card.rows for text in (card.name, row.key, row.value)) <= 32
+    assert len(card.name) == len("gateways.gateway.networking.k8s.io")
+    assert max(len(text) for row in card.rows for text in (row.key, row.value)) <= 32
 
 
 class WithPods:
