@@ -142,6 +142,7 @@ def test_a_reload_keeps_the_view(page: Page) -> None:
 @pytest.mark.soak
 def test_errors_hints_results_and_goals_come_into_sight(page: Page) -> None:
     answer, error, goals = (page.locator(f"#lab {each}") for each in (".number input", ".problem", ".findings"))
+    page.locator("#show-cluster").click()  # otherwise the result appears in the diagram, beside its subject
     answer.fill("1.27.5")
     answer.press("Enter")
     expect(error).to_be_in_viewport()
