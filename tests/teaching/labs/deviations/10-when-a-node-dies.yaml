@@ -82,7 +82,7 @@
   do:
     - 'kubectl patch deployment payments -p ''{"spec": {"template": {"spec": {"tolerations": [{"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 30}]}}}}'''
     - run 8s
-    - kill node/worker-1
+    - kill node/worker-2
   shows: The node that is off has no Pod of payments
 
 - lab: 10-when-a-node-dies
