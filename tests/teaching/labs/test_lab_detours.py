@@ -1,5 +1,6 @@
 """Every built-in lab that sets `prepare` can be finished after random detours, with no unearned or lost point."""
 
+import time
 from dataclasses import replace
 from random import Random
 
@@ -8,6 +9,7 @@ import pytest
 from core.teaching.authoring.solutions.proofs import read_solution
 from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.runs import prepared_state
+from core.teaching.scripts.virtual_cluster import START
 from tests.support.soak import cases, sweep
 from tests.support.teaching.labs.catalog import CATALOGUE
 from tests.support.teaching.labs.detours import DETOURS, DetourRun
@@ -17,11 +19,14 @@ pytestmark = pytest.mark.django_db(transaction=True)
 
 FOLDERS = sorted(card.parent for card in CATALOGUE.glob("*/lab.yaml") if "\nprepare: true" in f"\n{card.read_text()}")
 CHECKED = [CATALOGUE / "basics-namespaces"]  # it has goals about both objects and files
+WITH_CLIENT_CERTIFICATES = {"admin-rbac"}  # the instance's CA is valid only from the machine's date
+DAY = 24 * 3600
 
 
 def play(client, monkeypatch, folder, seed, choose_detours):
     lab, random = read_lab(folder), Random(f"{folder.name} {seed}")
-    learner = VirtualLearner(client, monkeypatch, lab, seed + 3)  # `lab check` plays the seeds 1 and 2
+    start = (time.time() // DAY + 1) * DAY if folder.name in WITH_CLIENT_CERTIFICATES else START
+    learner = VirtualLearner(client, monkeypatch, lab, seed + 3, start)  # `lab check` plays the seeds 1 and 2
     run = DetourRun(learner, read_solution(folder), random)
     try:
         run.play(choose_detours(random))

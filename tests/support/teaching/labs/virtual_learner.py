@@ -1,7 +1,6 @@
 """Uses a lab's real page, jobs and home directory while its cluster runs in virtual time."""
 
 import re
-import time
 
 from django.urls import reverse
 
@@ -15,11 +14,9 @@ from core.teaching.expressions.cel_context import mark
 from core.teaching.runs.lab_run import LabSession
 from core.teaching.scripts import checks
 from core.teaching.scripts.actions import ActionContext
-from core.teaching.scripts.virtual_cluster import VirtualCluster
+from core.teaching.scripts.virtual_cluster import START, VirtualCluster
 from core.terminal.workstation.home import home_of_user
 from core.web.dashboard import gallery
-
-DAY = 24 * 3600
 
 
 class Terminal(Player):
@@ -56,9 +53,8 @@ class Terminal(Player):
 class VirtualLearner:
     """`column` is the lab column after the last request. Every restore opens a new terminal."""
 
-    def __init__(self, client, monkeypatch, lab, seed):
-        midnight = (time.time() // DAY + 1) * DAY  # the instance's CA is valid only from the machine's date
-        wall = midnight + seed  # each seed starts in another second of the kubelet's ten-second periods
+    def __init__(self, client, monkeypatch, lab, seed, start=START):
+        wall = start + seed  # each seed starts in another second of the kubelet's ten-second periods
         self._queue = []
         monkeypatch.setattr(WallClock, "source", lambda: wall)
         monkeypatch.setattr(checks, "submit", lambda _, work, **__: self._queue.append(work))
