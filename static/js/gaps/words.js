@@ -99,27 +99,31 @@ export function disabledNotes(state) {
   return [...named, tr('partly disabled'), tr('partly off')];
 }
 
-/** @type {(gaps: Gap[]) => string[]} The number of gaps, or of the scheduler's Pods, in fewer and fewer words. */
+const OF_PODS = ['binding', 'start', 'stop']; // such a gap stands for all waiting Pods of a workload
+
+/** @type {(gaps: Gap[]) => number} Counts each Pod that waits for the scheduler or a kubelet, and each other gap once. */
+export const workCount = (gaps) =>
+  gaps.reduce((sum, { kind, desired, actual }) => sum + (OF_PODS.includes(kind) ? Math.abs(desired - actual) : 1), 0);
+
+/** @type {(gaps: Gap[]) => string} */
+const moreOf = (gaps) => (gaps.length ? ` (+${workCount(gaps)})` : '');
+
+/** @type {(gaps: Gap[]) => string[]} The amount of work, in fewer and fewer words. */
 export function gapCount(gaps) {
   const sign = SIGNS[gapTone(gaps)];
+  const count = workCount(gaps);
   if (gaps.every(({ kind }) => kind === 'binding')) {
-    const pods = gaps.reduce((sum, { desired, actual }) => sum + desired - actual, 0);
-    return [trn('{count} Pod waits', '{count} Pods wait', pods), `${sign} ${pods}`];
+    return [trn('{count} Pod waits', '{count} Pods wait', count), `${sign} ${count}`];
   }
-  const count = gaps.length;
   return [tr('{count} to do', { count }), `${sign} ${count}`];
 }
 
 /** @type {(gaps: Gap[]) => string[]} The first gap with a count of the others, in fewer and fewer words. */
 export function gapLine(gaps) {
   const [first] = gaps;
-  const more = gaps.length > 1 ? ` (+${gaps.length - 1})` : '';
+  const more = moreOf(gaps.slice(1));
   const all = gaps.map((gap) => `${gapName(gap)}: ${gap.text}`);
-  return [
-    all.slice(0, 2).join(' · ') + (gaps.length > 2 ? ` (+${gaps.length - 2})` : ''),
-    all[0] + more,
-    first.text + more,
-  ];
+  return [all.slice(0, 2).join(' · ') + moreOf(gaps.slice(2)), all[0] + more, first.text + more];
 }
 
 const SPOKEN = 5; // gaps that an accessible name lists
@@ -127,7 +131,7 @@ const SPOKEN = 5; // gaps that an accessible name lists
 /** @type {(gaps: Gap[]) => string} For a screen reader and the tooltip: what is undone, and what holds it up. */
 export function describeGaps(gaps) {
   const listed = gaps.slice(0, SPOKEN).map((gap) => `${gapName(gap)}: ${gap.text}`);
-  const more = gaps.length > SPOKEN ? [`+${gaps.length - SPOKEN}`] : [];
+  const more = gaps.length > SPOKEN ? [`+${workCount(gaps.slice(SPOKEN))}`] : [];
   const reasons = new Set(gaps.flatMap(({ held_by }) => (held_by ? [held_by.text] : [])));
   return [...listed, ...more, ...reasons].join('; ');
 }

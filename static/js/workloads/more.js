@@ -4,7 +4,7 @@
 /** @import {Row} from './rows.js' */
 import { statusStyle } from '../cards/status.js';
 import { width } from '../draw/letters.js';
-import { describeGaps, gapAttributes, gapCount, gapTone } from '../gaps/words.js';
+import { describeGaps, gapAttributes, gapCount, gapTone, workCount } from '../gaps/words.js';
 import { tr, trn } from '../language.js';
 import { CORNER } from '../layout/rhythm.js';
 
@@ -21,7 +21,7 @@ function moreLabels(folded) {
   const gaps = folded.filter(({ parent }) => !parent || ids.has(parent)).flatMap((row) => row.gaps);
   if (!gaps.length) return [tr('{count} more', { count: folded.length }), `+${folded.length}`];
   const [inWords, withSign] = gapCount(gaps);
-  return [tr('{count} more to do', { count: gaps.length }), `+${inWords}`, withSign];
+  return [tr('{count} more to do', { count: workCount(gaps) }), `+${inWords}`, withSign];
 }
 
 /** @type {(folded: Row[], room: number) => { label: string, style: string, w: number }} */

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { drawnParts } from '../../../../static/js/draw/node-cards.js';
 import { LastingGaps } from '../../../../static/js/gaps/lasting.js';
-import { gapId, gapTone } from '../../../../static/js/gaps/words.js';
+import { gapCount, gapId, gapLine, gapTone } from '../../../../static/js/gaps/words.js';
 import { WHOLE, layout } from '../../../../static/js/layout.js';
 import { stripsOf } from '../../../../static/js/layout/strips.js';
 import { fromSnapshot } from '../../../../static/js/model/state.js';
@@ -316,4 +316,12 @@ test('the count of the folded rows does not repeat the work of the rows in sight
   const open = names.map((name) => gap('pods', { name }));
   const words = allWordsOf(cluster(workloads, open), [1011, 518]);
   assert.ok(words.includes('3 more') && !words.some((word) => word.includes('to do')), String(words));
+});
+
+test('a count of work counts each Pod that waits for a kubelet', () => {
+  const stop = (name, pods) => ({ ...gap('stop', { name }), desired: 0, actual: pods });
+  const start = { ...gap('start'), desired: 5, actual: 3 };
+  assert.equal(gapCount([start, stop('web', 1)])[0], '3 to do');
+  assert.equal(gapLine([stop('web', 1), stop('api', 3)]).at(-1), '1 Pod is still terminating (+3)');
+  assert.equal(gapCount([gap('pods'), gap('endpoints')])[0], '2 to do');
 });
