@@ -146,6 +146,7 @@ new Relations(() => play.state);
 const outlookRoot = document.getElementById('outlook');
 const outlook = outlookRoot && new OutlookLine(outlookRoot);
 const incidents = new IncidentPane(document.getElementById('incidents'));
+if (outlook) incidents.openWith(outlook.why, inspector);
 const viewChooser = new ViewChooser();
 const scroller = new IncidentScroller(picture.viewport);
 const reports = new ReportSource(incidents.root, () => {

@@ -25,6 +25,24 @@ export class IncidentPane {
     }
   }
 
+  /**
+   * Makes a link open the pane. It keeps its own target where the page has no pane, as in presentation mode.
+   * @param {HTMLElement} link
+   * @param {{subject: string, panel: HTMLElement, close: (place: HTMLElement) => unknown}} inspector
+   */
+  openWith(link, inspector) {
+    link.addEventListener('click', (event) => {
+      const title = /** @type {HTMLElement | null} */ (this.list.querySelector('.incident:not(.ended) h3 a'));
+      if (!title) return;
+      if (inspector.subject) inspector.close(inspector.panel);
+      this.select(this.tabs[0]);
+      document.dispatchEvent(new CustomEvent('pane:open', { detail: { name: 'inspector', temporary: true } }));
+      if (!title.checkVisibility()) return;
+      event.preventDefault();
+      title.focus();
+    });
+  }
+
   /** Only the button of the other list is visible. */
   focusButton() {
     this.tabs.find((tab) => tab.ariaPressed === 'false')?.focus();

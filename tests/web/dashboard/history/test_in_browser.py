@@ -51,7 +51,10 @@ def ask_why(page: Page) -> None:
     page.get_by_label("Table", exact=True).check()
     page.locator("#history tr", has_text="NotReady").first.get_by_role("button").click()
     expect(page.locator("#outlook")).to_contain_text(re.compile(r"worker-2.*In [45] min", re.DOTALL))
-    page.locator(":is(#outlook-why, .incident h3 a):visible").first.click()
+    title = page.locator(".incident h3 a").first
+    if not title.is_visible():
+        page.locator("#outlook-why").click()
+    title.click()
     expect(page.locator("#inspector .reasons")).to_contain_text("worker-2")
     page.get_by_role("button", name="Close History").click()
 

@@ -108,6 +108,20 @@ def test_a_found_fix_survives_a_reload_until_it_is_applied():
         expect(result).to_be_empty()
 
 
+def test_why_above_the_diagram_returns_to_the_incident_pane():
+    responses = responses_of(play(base(), "delete service web", 40), "", "inspect/scheduler/")
+    with dashboard_of(responses) as page:
+        why, title = page.locator("#outlook-why"), page.locator(".incident h3 a")
+        page.locator("#incidents").get_by_role("button", name="Event log").click()
+        why.click()
+        expect(title).to_be_focused()
+        page.evaluate("location.hash = 'scheduler/'")
+        expect(page.locator("#inspector h2")).to_be_focused()
+        why.press("Enter")
+        expect(title).to_be_focused()
+        expect(page.locator("#inspector")).to_be_empty()
+
+
 def test_why_above_the_terminal_draws_and_explains_a_typed_call():
     world = typed(with_client(), f"{EXEC} curl wbe")
     with dashboard_of(responses_of(world, "", "inspect/call/", "application.json?focus=call/")) as page:
