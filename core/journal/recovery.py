@@ -1,11 +1,14 @@
 """Decides whether an outage has ended, so that the current traffic figures show a repair before their window has passed.
 
-Only an outage in which every request in the window failed can end in this way. A success alone proves little, because a
-Service that fails most requests also has some. So the evidence must be more:
+A success alone proves little, because a Service that fails most requests also has some. If every request in the window
+failed, the evidence must be this:
 
 - The first success is enough if a user changed the cluster during the outage.
 - Otherwise, it takes `SUCCESSES_MIN` in a row.
 - If the requests had already failed and recovered in the last `HISTORY` seconds, it takes both.
+
+If only some failed, the failures must have stopped within `WINDOW` seconds of a user's change. The successes since then
+must be `SUCCESSES_MIN` times as many as there were from one failure to the next.
 
 The journal keeps every count, and grades, plots and measurements read those. The browser gets the result in the report.
 """
@@ -17,6 +20,7 @@ from itertools import accumulate
 from math import inf
 
 from core.journal.events import EdgeCount, Outcome, PathCount, RequestsCounted
+from core.journal.traffic import WINDOW
 from core.lib.kube.failed_calls import CONNECTIONS, LOOKUPS, Cause, FailedCall
 
 DNS_PORT = 53
@@ -47,10 +51,16 @@ class Recoveries:
         """The time from which each recovered edge counts as working."""
         failing = {edge[:3] for entry in self.window for edge in entry.edges if edge.failed}
         recent = _outcomes(self.window, failing)
-        candidates = {ends for ends, outcomes in recent.items() if _has_only_later_successes(*outcomes)}
-        history = _outcomes(self._history, candidates) if candidates else {}
-        times = {ends: self._ended_at(*outcomes) for ends, outcomes in history.items()}
-        return {ends: time for ends, time in times.items() if time is not None}
+        total = {ends for ends, outcomes in recent.items() if _has_only_later_successes(*outcomes)}
+        candidates = total | {ends for ends, outcomes in recent.items() if self._follows_change(*outcomes)}
+        found: dict[Ends, float] = {}
+        for ends, outcomes in _outcomes(self._history, candidates).items() if candidates else ():
+            time = self._ended_at(*outcomes) if ends in total else None
+            if time is None:
+                time = self._repaired_at(*outcomes)
+            if time is not None:
+                found[ends] = time
+        return found
 
     def includes(self, call: FailedCall, failures: Sequence[float]) -> bool:
         """Return whether a program reaches what it asked for again. `failures` are the times at which the call failed."""
@@ -76,13 +86,31 @@ class Recoveries:
         began = min((time for time in failures if time >= worked_at), default=inf)
         is_flapping = any(time < worked_at for time in failures)
         later = [each for each in successes if each[0] > last_failure]
-        totals = zip(later, accumulate(count for _, count in later), strict=True)
-        confirmed_at = next((time for (time, _), total in totals if total >= SUCCESSES_MIN), None)
+        confirmed_at = _reached_at(later, SUCCESSES_MIN)
         if is_flapping:
             return confirmed_at if confirmed_at is not None and self._last_change > began else None
         if confirmed_at is None and later and self._last_change > began:
             return later[0][0]
         return confirmed_at
+
+    def _follows_change(self, failures: Sequence[float], successes: Successes) -> bool:
+        last_failure = max(failures, default=inf)
+        later = sum(count for time, count in successes if time > last_failure)
+        return later >= SUCCESSES_MIN and self._last_change > last_failure - WINDOW
+
+    def _repaired_at(self, failures: Sequence[float], successes: Successes) -> float | None:
+        """The failures of one entry count as one, because they often come in bursts."""
+        if not self._follows_change(failures, successes) or self._last_change <= min(failures):
+            return None
+        first, last = min(failures), max(failures)
+        between = sum(count for time, count in successes if first <= time <= last) / len(failures)
+        later = [each for each in successes if each[0] > last]
+        return _reached_at(later, SUCCESSES_MIN * (between + 1))
+
+
+def _reached_at(successes: Successes, needed: float) -> float | None:
+    totals = zip(successes, accumulate(count for _, count in successes), strict=True)
+    return next((time for (time, _), total in totals if total >= needed), None)
 
 
 def without_failures(entries: Sequence[RequestsCounted], recovered: Iterable[Ends]) -> Sequence[RequestsCounted]:

@@ -10,13 +10,17 @@ from functools import lru_cache
 from math import ceil, inf
 from typing import NamedTuple
 
-from core.analysis.incidents.changes import ChangeLog
+from core.analysis.incidents.changes import SLACK, ChangeLog
 from core.analysis.incidents.detection import detect, failing, with_cached_reads
 from core.analysis.incidents.failures import Failures, failures_of
 from core.analysis.incidents.grouping import Incident, incidents, is_noticed_first
+from core.analysis.incidents.onsets import outages
+from core.analysis.incidents.problem import Problem, Source
+from core.analysis.incidents.requests import SERVICE
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.journal.events import Continued
+from core.journal.events import Continued, QuorumChanged
 from core.journal.reading import newest
+from core.lib.impairments import ETCD
 from core.lib.language import language
 from core.models import Cluster
 from core.simulator.engine.history.past import Forgotten
@@ -26,16 +30,21 @@ WORK_MAX = 2000  # times × Pods
 DELAYS = (5.0, 20.0, 75.0, 300.0)  # seconds after a change, for an incident that ends by itself
 JUST_BEFORE = 0.01  # seconds
 REPORTS_MAX, SERVICES_MAX = 3, 10
+QUORUM_CHANGES_MAX = 20  # of one incident
 CACHED = 1024
 
 
 class Ended(NamedTuple):
-    """An incident with all the problems that were seen, and the failed requests of its Services by subject."""
+    """An incident with all the problems that were seen, and the failed requests of its Services by subject.
+
+    The times of a lost quorum are its own. `spans` then has the start and the end of each member's fault, by subject.
+    """
 
     incident: Incident
     start: float
     end: float
     failures: dict[str, Failures]
+    spans: dict[str, tuple[float, float]]
 
 
 class _History(NamedTuple):
@@ -47,12 +56,16 @@ class _History(NamedTuple):
 
 @dataclass(frozen=True)
 class _Period:
-    """An incident was seen at the times `first` and `last`, and was gone at `gone`."""
+    """An incident was seen at the times `first` and `last`, and was gone at `gone`.
+
+    From `replaced_at` on, the problems that remained of it had another cause.
+    """
 
     incident: Incident
     first: float
     last: float
     gone: float = field(default=inf, compare=False)  # often the present, which would defeat the cache
+    replaced_at: float = inf
 
 
 _observed: dict[tuple[_History, float], list[Incident]] = {}
@@ -100,6 +113,7 @@ def ended_incidents(view: ClusterView, times: Iterable[float], current: Sequence
                 ended.remove(paused[0])  # its symptoms flap
                 lasting.append(paused[0])
             _extend(lasting, incident, time)
+        lasting = [_with_successor(period, found) if period.last < time else period for period in lasting]
     current_ids = {incident.id for incident in current}
     ended = [period for period in reversed(ended) if period.incident.id not in current_ids]
     return list(filter(None, (_measure(_history_of(view.cluster), period) for period in ended[:REPORTS_MAX])))
@@ -123,18 +137,22 @@ def _subjects(incident: Incident) -> set[str]:
     return {problem.subject for problem in incident.problems}
 
 
+def _services(incident: Incident) -> list[str]:
+    return [problem.subject for problem in incident.problems if problem.subject.startswith("service/")]
+
+
 def _is_related(one: Incident, other: Incident) -> bool:
     return bool((one.cause and one.cause == other.cause) or _subjects(one) & _subjects(other))
 
 
 def _extend(lasting: list[_Period], incident: Incident, time: float) -> None:
     """Add an incident to the period that it continues, or begin one. During a recovery, its cause can be unknown."""
-    for index, period in enumerate(lasting):
+    for index, period in sorted(enumerate(lasting), key=lambda each: each[1].replaced_at < inf):
         known = period.incident
         if incident.cause and known.cause in incident.cause.related:  # a second change has made it worse
             lasting[index] = _Period(replace(incident, since=known.since), period.first, time)
             return
-        if _is_related(known, incident) and len({known.cause, incident.cause} - {None}) < 2:
+        if _is_related(known, incident) and not _has_new_cause(known, incident):
             subjects = _subjects(known)
             added = tuple(problem for problem in incident.problems if problem.subject not in subjects)
             joined = replace(known if known.cause else incident, problems=known.problems + added, since=known.since)
@@ -148,6 +166,18 @@ def _extend(lasting: list[_Period], incident: Incident, time: float) -> None:
             lasting[index] = _Period(incident, period.first, time)  # it was seen before this cause had taken effect
             return
     lasting.append(_Period(incident, time, time))
+
+
+def _has_new_cause(known: Incident, incident: Incident) -> bool:
+    """When one of two joint causes is undone, the other continues the incident."""
+    return known.cause is not None and incident.cause is not None and incident.cause not in known.causes
+
+
+def _with_successor(period: _Period, found: Sequence[Incident]) -> _Period:
+    """Note when a later incident took over the subjects of a period, which would otherwise count its failures."""
+    start = period.incident.since or period.first
+    onsets = (each.since for each in found if each.since and _is_related(period.incident, each))
+    return replace(period, replaced_at=min([period.replaced_at, *(since for since in onsets if since > start)]))
 
 
 def _history_of(cluster: Cluster) -> _History:
@@ -165,20 +195,60 @@ def _incidents_at(history: _History, time: float) -> list[Incident]:
 @lru_cache(CACHED)
 def _measure(history: _History, period: _Period) -> Ended | None:
     """Find the first second without the incident's problems, and count the failures up to it."""
-    incident, subjects = period.incident, _subjects(period.incident)
-
-    def is_over(time: float) -> bool:
-        return subjects.isdisjoint(problem.subject for problem in failing(ClusterView.at(history.cluster, time)))
-
-    seconds = range(ceil(period.last), ceil(period.gone))
+    incident = period.incident
+    start = incident.since or period.first
     try:
-        end = min(period.gone, seconds.start + bisect_left(seconds, True, key=is_over))
-        view = ClusterView.at(history.cluster, end)
+        gone = _first_without(history.cluster, incident, period.last, min(period.gone, period.replaced_at))
+        view = ClusterView.at(history.cluster, gone)
+        end = _end_of(view, incident, start)
     except Forgotten:
         return None
-    start = incident.since or period.first
-    services = [each.subject for each in incident.problems if each.subject.startswith("service/")][:SERVICES_MAX]
-    counted = {subject: failures_of(view, subject.removeprefix("service/"), start) for subject in services}
+    earliest = min(start, incident.counted_from)
+    services = _services(incident)[:SERVICES_MAX]
+    counted = {subject: failures_of(view, subject.removeprefix("service/"), start, earliest) for subject in services}
     failures = {subject: each for subject, each in counted.items() if each}
     problems = sorted(incident.problems, key=lambda each: not is_noticed_first(view, each))
-    return Ended(replace(incident, problems=tuple(problems)), start, end, failures)
+    ended = Ended(replace(incident, problems=tuple(problems)), start, end, failures, {})
+    return _of_etcd(view, ended) if _is_about_quorum(problems[0]) else ended
+
+
+def _first_without(
+    cluster: Cluster, incident: Incident, since: float, until: float, ignored: Source | None = None
+) -> float:
+    """Return the first second from `since` on in which none of an incident's subjects fails, or else `until`."""
+    subjects = _subjects(incident)
+
+    def is_over(time: float) -> bool:
+        problems = failing(ClusterView.at(cluster, time))
+        return subjects.isdisjoint(problem.subject for problem in problems if problem.source != ignored)
+
+    seconds = range(ceil(since), ceil(until))
+    return min(until, seconds.start + bisect_left(seconds, True, key=is_over))
+
+
+def _end_of(view: ClusterView, incident: Incident, start: float) -> float:
+    """A Service has a problem for some seconds after its last slow or failed request. Those do not count."""
+    targets = [SERVICE + subject.removeprefix("service/") for subject in _services(incident)]
+    found = outages(view) if targets else {}
+    last = max((outage.last for outage in map(found.get, targets) if outage), default=start)
+    return _first_without(view.cluster, incident, last, view.now, Source.REQUESTS) if last > start else view.now
+
+
+def _is_about_quorum(problem: Problem) -> bool:
+    return problem.target == ETCD and problem.source == Source.CONTROL_PLANE
+
+
+def _of_etcd(view: ClusterView, ended: Ended) -> Ended:
+    """A member can be missing for much longer than etcd lacks its quorum, or needs for an election."""
+    incident = ended.incident
+    members = [problem for problem in incident.problems if problem.source == Source.MEMBER]
+    changes = [(view.now - past.age, past.event.has) for past in view.journal(QuorumChanged, most=QUORUM_CHANGES_MAX)]
+    losses = [time for time, has in changes if not has and time >= ended.start - SLACK]
+    if not losses:
+        problems = tuple(dict.fromkeys([*members, *incident.problems]))
+        return ended._replace(incident=replace(incident, problems=problems))
+    regained = max((time for time, has in changes if has and time >= max(losses)), default=ended.end)
+    healed = dict(ChangeLog(view).faults)
+    faults = {problem.subject: incident.fault_on(problem.target) for problem in members}
+    spans = {subject: (each.time, end) for subject, each in faults.items() if each and (end := healed.get(each))}
+    return ended._replace(start=min(losses), end=regained, spans=spans)

@@ -1,4 +1,4 @@
-"""Counts the failed requests of an incident, over the same periods that the timeline labels."""
+"""Counts the failed requests of an incident."""
 
 from collections import Counter
 from math import inf
@@ -27,9 +27,12 @@ _newest: dict[tuple[int, str, float], tuple[Any, Counter[int]]] = {}
 """Each last result and the entry that it ends with, so that a long outage is not read again and again."""
 
 
-def failures_of(view: ClusterView, service: str, since: float) -> Failures | None:
-    """Return the failures of the Service `namespace/name` from `since` on, with the earlier ones that they continue."""
-    failed = _by_second(view, service, since)
+def failures_of(view: ClusterView, service: str, since: float, earliest: float) -> Failures | None:
+    """Return the failures of the Service `namespace/name` from `since` on, with the earlier ones that they continue.
+
+    None from before the time `earliest` counts.
+    """
+    failed = {second: count for second, count in _by_second(view, service, since).items() if second >= int(earliest)}
     start = inf
     for second in sorted(failed, reverse=True):
         if second >= int(since) or start - second <= RECOVERED:

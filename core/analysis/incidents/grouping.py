@@ -4,6 +4,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from enum import StrEnum
 from functools import cached_property
+from math import inf
 from operator import attrgetter
 from typing import Any
 from zlib import crc32
@@ -28,6 +29,7 @@ from core.models.prepared import prepared
 from core.simulator.engine.history.past import earliest
 
 SETUPS = ("setup", "game-day")
+COUNT_SECONDS = 1.0  # that one count of requests covers
 
 Group = list[tuple[Problem, Finding]]
 
@@ -57,6 +59,8 @@ class Incident:
     id          the same for as long as the cause is, or without a cause the root of the explanation
     trigger     the later change that set off the cause, such as the rollout after an edit of a ConfigMap
     healthy_at  a cluster time just before the incident; None if that is unknown, or if the application never worked
+    counted_from   the cluster time before which no failed request belongs to it
+    is_recovering  its cause has ended, and only the recent requests' figures still show it
     """
 
     problems: tuple[Problem, ...]
@@ -68,6 +72,18 @@ class Incident:
     origin: Origin = Origin.CHANGE
     trigger: Change | None = None
     healthy_at: float | None = None
+    counted_from: float = 0.0
+    is_recovering: bool = False
+
+    @property
+    def causes(self) -> tuple[Change, ...]:
+        """The cause and its related changes."""
+        return (self.cause, *self.cause.related) if self.cause else ()
+
+    def fault_on(self, target: str) -> Change | None:
+        """Return the latest of the causes that is a fault on a target."""
+        faults = (each for each in self.causes if each.event and each.event.target == target)
+        return max(faults, key=attrgetter("time"), default=None)
 
     def affects(self, subject: str) -> bool:
         """Return whether a subject has one of the problems, fails with it, or waits for the part that has it."""
@@ -96,7 +112,7 @@ def incidents(view: ClusterView, problems: Sequence[Problem] | None = None) -> l
     finder = CauseFinder(view)
     findings = [(problem, _finding(finder, problem)) for problem in problems]
     found = (_incident(finder, group) for group in _groups(findings))
-    return sorted(found, key=lambda incident: not is_noticed_first(view, incident.problems[0]))
+    return sorted(found, key=lambda each: (each.is_recovering, not is_noticed_first(view, each.problems[0])))
 
 
 def _finding(finder: CauseFinder, problem: Problem) -> Finding:
@@ -129,11 +145,12 @@ def _incident(finder: CauseFinder, group: Group) -> Incident:
     onsets = [finding.since for _, finding in group if finding.since is not None]
     since = outage.start if outage else min(onsets, default=None)
     state = _cause_state(view, cause, since) if group[0][1].is_examined else CauseState.UNEXAMINED
+    counted_from = _counted_from(finder.log, cause, since)
     if cause and state == CauseState.KNOWN:
         since = cause.time if since is None or problems[0].target else max(since, cause.time)
         cause = replace(cause, related=tuple(each for each in cause.related if not _is_set_up(view, each)))
     known = cause if state == CauseState.KNOWN else None
-    failures = failures_of(view, _service(problems[0]), outage.start) if outage else None
+    failures = failures_of(view, _service(problems[0]), outage.start, counted_from) if outage else None
     has_worked = any(finding.has_worked for _, finding in group)
     origin = Origin.FAULT if known and known.event else Origin.CHANGE if has_worked else Origin.NEW
     known = known.as_update if known and origin == Origin.CHANGE else known
@@ -142,7 +159,31 @@ def _incident(finder: CauseFinder, group: Group) -> Incident:
     start = last.time if (last := trigger or known) else since
     healthy_at = None if start is None or origin == Origin.NEW else start - SLACK
     name = _id_of(min((cause, *cause.related), key=attrgetter("time", "id")).id if cause else group[0][1].root)
-    return Incident(tuple(problems), known, state, since, failures, name, origin, trigger, healthy_at)
+    is_recovering = known is not None and all(_is_recovering(finder, *each) for each in group)
+    return Incident(
+        tuple(problems), known, state, since, failures, name, origin, trigger, healthy_at, counted_from, is_recovering
+    )
+
+
+def _counted_from(log: ChangeLog, cause: Change | None, since: float | None) -> float:
+    """Failures from before the cause, or from during a fault that was healed before the symptom, are not its own."""
+    if cause is None:
+        return since or log.view.now
+    began = min(each.time for each in (cause, *cause.related))
+    healed = (end for fault, end in log.faults if end is not None and end <= (since or began) and fault != cause)
+    return max([began, *healed])
+
+
+def _is_recovering(finder: CauseFinder, problem: Problem, finding: Finding) -> bool:
+    """A write can replace one mistake with another, so only the end of a fault counts before a request has succeeded."""
+    view, candidate = finder.view, finding.candidate
+    if problem.source != Source.REQUESTS or candidate is None or candidate.undone == inf or view.keeps_ended_outages:
+        return False
+    outage = finder.outages.get(SERVICE + _service(problem))
+    if outage is None:
+        return bool(incoming(view, _service(problem)))
+    is_healed = candidate.change.event is not None and outage.last <= candidate.undone + COUNT_SECONDS
+    return is_healed or outage.successes > 0
 
 
 def _id_of(text: str) -> str:
@@ -170,8 +211,7 @@ def candidate_changes(view: ClusterView, incident: Incident) -> list[Change]:
 
     others = [each.as_update for each in writes if could_matter(each.as_update) and not _is_set_up(view, each)]
     others.sort(key=lambda each: (each.time < start, each.namespace not in words, each.name not in words))
-    causes = [incident.cause, *incident.cause.related] if incident.cause else []
-    return list(dict.fromkeys([*(each.as_update for each in causes), *others]))
+    return list(dict.fromkeys([*(each.as_update for each in incident.causes), *others]))
 
 
 def _service(problem: Problem) -> str:

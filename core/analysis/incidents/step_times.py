@@ -12,7 +12,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.answer import Clause, Evidence, Verdict
 from core.analysis.why.availability import panel_of
 from core.analysis.why.saturation import SAMPLES_BACK, Server
-from core.analysis.why.subjects import UnknownSubject, subject_at
+from core.analysis.why.subjects import MEMBER, UnknownSubject, subject_at
 from core.journal.events import UsageSampled
 from core.journal.traffic import is_troubled
 from core.lib.kube.objects import Obj, key_of
@@ -26,18 +26,21 @@ def step_times(view: ClusterView, incident: Incident, clauses: Sequence[Clause])
 
     A step that would begin after one of its effects has only recurred then, and gets no time.
     """
-    since = cache(lambda evidence: _failing_since(view, evidence))
-    earliest = incident.cause.time if incident.cause else 0.0
+    since = cache(lambda evidence: _failing_since(view, incident, evidence))
+    earliest = min((each.time for each in incident.causes), default=0.0)
     times = (each.evidence.at or (None if each.verdict == Verdict.HOLDS else since(each.evidence)) for each in clauses)
     known = [max(time, earliest) if time and earliest - 1 < time < view.now else None for time in times]
     return [time if time and time == min(filter(None, known[number:])) else None for number, time in enumerate(known)]
 
 
-def _failing_since(view: ClusterView, evidence: Evidence) -> float | None:
+def _failing_since(view: ClusterView, incident: Incident, evidence: Evidence) -> float | None:
     subject = evidence.subject
     for part in view.parts.values():
         if not part.runs and panel_of(part.target) == subject:
             return view.now - part.age
+    if subject.startswith(f"{MEMBER}/"):  # its onset is that of the lost quorum
+        fault = incident.fault_on(subject.removeprefix(f"{MEMBER}/"))
+        return fault.time if fault else None
     if subject.startswith("node/") and (age := view.cuts.get(wire_of(subject.removeprefix("node/")))) is not None:
         return view.now - age
     with suppress(UnknownSubject):

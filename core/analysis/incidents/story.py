@@ -12,7 +12,13 @@ from core.analysis.incidents.problem import Problem, Source
 from core.analysis.incidents.step_times import step_times
 from core.analysis.incidents.story_steps import Section, about_workloads, explanations_of, sections_of, select_steps
 from core.analysis.incidents.undone_work import effects, undone_work
-from core.analysis.incidents.user_impact import harm_to_users, has_unknown_rules, requests_text, still_working
+from core.analysis.incidents.user_impact import (
+    harm_to_users,
+    has_unknown_rules,
+    recovery_text,
+    requests_text,
+    still_working,
+)
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.isolation import isolating
 from core.analysis.readmodel.secrecy import CAUSE_HIDDEN
@@ -105,7 +111,7 @@ def story_of(view: ClusterView, incident: Incident) -> Story:
     explanations = explanations_of(view, incident)
     sections = sections_of(view, incident, explanations)
     percent = view.recent_traffic.failed_percent(first.subject.removeprefix("service/"))
-    title = _title(view, first)
+    title = recovery_text(incident) or _title(view, first)
     clauses = select_steps(view, sections, title)
     times = step_times(view, incident, clauses)
     mismatches = {each.mismatch.field._replace(value=""): each.mismatch for each in clauses if each.mismatch}

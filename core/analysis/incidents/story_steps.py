@@ -163,8 +163,7 @@ def _is_redundant(incident: Incident, clause: Clause) -> bool:
     """Return whether a clause only counts retries, or repeats the injected fault that is shown as the cause."""
     if clause.verdict == Verdict.HOLDS and clause.evidence.subject.startswith(RETRY_COUNTS):
         return not clause.mismatch
-    changes = (incident.cause, *incident.cause.related) if incident.cause else ()
-    return any(each.event and abs(each.time - (clause.evidence.at or 0.0)) < SLACK for each in changes)
+    return any(each.event and abs(each.time - (clause.evidence.at or 0.0)) < SLACK for each in incident.causes)
 
 
 def select_steps(view: ClusterView, sections: list[Section], title: str) -> list[Clause]:

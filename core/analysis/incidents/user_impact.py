@@ -40,6 +40,12 @@ def requests_text(view: ClusterView, service: str) -> str:
     return tr("{percent} % of the requests to {name} fail", percent=percent, name=name)
 
 
+def recovery_text(incident: Incident) -> str:
+    """Report that an incident's requests are recovering, if they are. It has no final period."""
+    name = incident.problems[0].subject.removeprefix("service/").removeprefix("default/")
+    return tr("Requests to {name} are recovering", name=name) if incident.is_recovering else ""
+
+
 def harm_to_users(view: ClusterView, incident: Incident) -> str:
     """Report in one sentence how a part that does no work affects users. Empty if it does not, and for other incidents."""
     if not any(unavailability_behind(view, problem) for problem in incident.problems):

@@ -12,6 +12,8 @@ from core.analysis.incidents.problem import Problem, Source
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.isolation import isolating
 from core.analysis.why.outlook import node_stages
+from core.journal.events import Elected
+from core.lib.impairments import ETCD
 from core.lib.language import tr
 from core.web.dashboard.incident_reports import explained_incidents
 
@@ -34,10 +36,28 @@ def stages_of(
     """Return the current stages. `line` has the outlook's fields, and a lab has declared the `expected`."""
     incidents = explained_incidents(view, found) if found else []
     drawn = [*incidents, *explained_incidents(view, expected)] if expected else incidents
-    problems = [problem for incident in drawn for problem in incident.problems]
+    problems = [problem for incident in drawn if not incident.is_recovering for problem in incident.problems]
     causes = [incident.problems[0] for incident in incidents]
     first = [Stage(subject=line["subject"], text=line["headline"])] if line else []
-    return [*first, *_of_nodes(view, problems), *_of_requests(view, problems), *_summaries(causes[len(first) :])]
+    details = [*_of_nodes(view, problems), *_of_election(view, drawn), *_of_requests(view, problems)]
+    return [_with_end(view, stage) for stage in (*first, *details, *_summaries(causes[len(first) :]))]
+
+
+def _with_end(view: ClusterView, stage: Stage) -> Stage:
+    """Add the end of a time in which etcd has no leader. The incident of a missing member can outlast it."""
+    if stage["subject"] == f"{ETCD}/" and not view.status["etcd"]["leader"]:
+        stage["end"] = tr("etcd has a leader again, and can accept writes.")
+    return stage
+
+
+def _of_election(view: ClusterView, incidents: Sequence[Incident]) -> Iterator[Stage]:
+    """Name the leader that was elected while a member was missing. An election can fall between two reports."""
+    leader = view.status["etcd"]["leader"]
+    missing = [(each.since, each.problems[0]) for each in incidents if each.problems[0].source == Source.MEMBER]
+    for since, problem in missing[:1] if leader else ():
+        elections = view.journal(Elected, most=1, member=leader)
+        if since is not None and any(view.now - past.age >= since for past in elections):
+            yield Stage(subject=problem.subject, text=tr("etcd has elected {member} as its new leader.", member=leader))
 
 
 def _of_nodes(view: ClusterView, problems: Sequence[Problem]) -> Iterator[Stage]:

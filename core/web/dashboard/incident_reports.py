@@ -50,6 +50,7 @@ from core.web.dashboard.inspect.explaining import linked
 from core.web.dashboard.inspect.panel import Reason
 from core.web.dashboard.marks.timers import back_off
 from core.web.dashboard.parts.subjects import overloaded_part
+from core.web.dashboard.templatetags.formatting import clock
 from core.web.dashboard.time_links import seconds_on_clock
 from core.web.dashboard.withholding import hides_answers
 
@@ -366,11 +367,14 @@ def _impact(view: ClusterView, ended: Ended, may_work: bool) -> dict[str, Any]:
         "end": _on_clock(view, ended.end),
         "duration": span(ended.end - ended.start),
         "cause": incident.cause and _cause(view, incident.cause, may_work),
-        "problems": [_problem(each) | {"symptom": _harm(ended, each)} for each in incident.problems],
+        "problems": [_problem(each) | {"symptom": _harm(view, ended, each)} for each in incident.problems],
     }
 
 
-def _harm(ended: Ended, problem: Problem) -> str:
+def _harm(view: ClusterView, ended: Ended, problem: Problem) -> str:
+    if times := ended.spans.get(problem.subject):
+        start, end = (clock(seconds_on_clock(time, view.cluster.started)) for time in times)
+        return tr("{symptom}, from {start} to {end}", symptom=problem.symptom, start=start, end=end)
     if problem.fault or (failures := ended.failures.get(problem.subject)) is None:
         return problem.symptom
     return trn(

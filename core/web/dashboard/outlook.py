@@ -13,7 +13,7 @@ from core.analysis.incidents.story import story_of
 from core.analysis.incidents.tones import tones_of
 from core.analysis.incidents.typed_call import last_failure
 from core.analysis.incidents.undone_work import effects, undone_work
-from core.analysis.incidents.user_impact import harm_to_users, is_harmless, is_machine_down
+from core.analysis.incidents.user_impact import harm_to_users, is_harmless, is_machine_down, recovery_text
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.isolation import isolating
 from core.analysis.why.answer import Verdict
@@ -54,6 +54,9 @@ def outlook_of(view: ClusterView, found: Sequence[Incident] | None = None) -> Ou
     found = explained_incidents(view, found)
     if not found:
         return None
+    if text := recovery_text(found[0]):
+        detail = tr("The cause has ended, but the figures still include earlier requests.")
+        return Outlook(found[0].problems[0].subject, f"{text}.", detail)
     problems = sorted(found[0].problems, key=lambda each: min(each.source, Source.OBJECT))  # their timers matter most
     if any(each.source == Source.SILENT_NODE for each in problems):
         problems += [each for other in found[1:] for each in other.problems if each.source == Source.SILENT_NODE]

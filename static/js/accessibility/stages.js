@@ -18,7 +18,7 @@ export class AnnouncedStages {
     const subjects = new Set([...failing, ...stages.map(({ subject }) => subject)]);
     const ended = this.announced.filter(({ subject }) => !subjects.has(subject));
     this.announced = this.announced.filter(({ subject }) => subjects.has(subject));
-    const messages = ended.flatMap(({ end }) => end ?? []);
+    const messages = [...new Set(ended.flatMap(({ end }) => end ?? []))];
     for (const stage of stages) {
       if (this.isKnown(stage)) continue;
       this.announced.push(stage);

@@ -59,7 +59,7 @@ def test_the_pane_becomes_the_impact_report():
     panes = recorded_panes(world)
     for text in map(words, (get(world, SEEN).json()["pane"], get(world, "text/").text, panes[-1])):
         assert text.count("Resolved:") == 1
-        assert "Resolved: Service default/storefront Lasted 47 s, from 00:00:30 to 00:01:17" in text
+        assert "Resolved: Service default/storefront Lasted 46 s, from 00:00:30 to 00:01:16" in text
         assert f"Service default/storefront: {failed:,} requests failed in 4" in text
         assert "changed Deployment catalog" in text
     assert not panes[0]

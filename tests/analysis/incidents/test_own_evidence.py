@@ -1,0 +1,139 @@
+"""An incident's times and failed requests are its own, and a repair is not reported as a failure."""
+
+from typing import Any
+
+import pytest
+from django.utils.html import strip_tags
+
+from core.analysis.incidents.ended import Ended, ended_incidents
+from core.analysis.incidents.grouping import incidents
+from core.analysis.incidents.story import story_of
+from core.journal.events import Outcome
+from core.journal.traffic import counts_between
+from core.simulator.faults import act
+from core.web.dashboard.incident_feed.times import IncidentTimes
+from core.web.dashboard.outlook import report_of
+from tests.support.analysis.why.outlook import web_cluster
+from tests.support.traffic.clusters import add_client, kubectl, view_of
+from tests.support.world import World
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+
+class Dashboard:
+    """A page that gets a report after each step."""
+
+    def __init__(self, world: World) -> None:
+        self.world, self.times = world, IncidentTimes()
+
+    def do(self, fault: str) -> float:
+        act(self.world.cluster, *fault.split(maxsplit=2), now=self.world.clock.now)
+        return self.world.now
+
+    def after(self, seconds: float) -> dict[str, Any]:
+        """A running clock counts the requests of each second separately."""
+        for _ in range(max(1, int(seconds))):
+            self.world.run(min(1, seconds))
+        return report_of(view_of(self.world), may_work=True, track=self.times.track)
+
+    def ended(self) -> list[Ended]:
+        view = view_of(self.world)
+        return ended_incidents(view, self.times.track(view, []), [])
+
+    def failed(self, since: float, until: float) -> int:
+        counts = counts_between(self.world.cluster.pk, since, until)
+        return sum(count.requests for count in counts if count.outcome != Outcome.SUCCESS)
+
+    def leader(self) -> str:
+        return view_of(self.world).status["etcd"]["leader"]
+
+
+def with_stale_rules(world: World, node: str = "worker-1", seconds: int = 6) -> Dashboard:
+    page = Dashboard(world)
+    page.do(f"kill kube-proxy/{node}")
+    pod = next(each for each in world.all("pods", "default") if each["metadata"]["name"].startswith("web"))
+    kubectl(world, f"delete pod {pod['metadata']['name']} --wait=false")
+    assert page.after(seconds)["headline"] == "Requests to Service web are failing."
+    return page
+
+
+def texts(report: dict[str, Any]) -> list[str]:
+    return [stage["text"] for stage in report.get("stages", ())]
+
+
+@pytest.mark.parametrize("first_back", [1, 0])
+def test_a_lost_quorum_has_its_own_times(first_back):
+    page = Dashboard(web_cluster())
+    members = sorted({"etcd-0", "etcd-1", "etcd-2"} - {page.leader()})
+    first = page.do(f"kill {members[0]}")
+    page.after(4)
+    lost = page.do(f"kill {members[1]}")
+    page.after(6)
+    view = view_of(page.world)
+    times = {step.text: step.time for step in story_of(view, incidents(view)[0]).steps}
+    assert [times[f"{name} is stopped."] for name in members] == pytest.approx([first, lost], abs=0.1)
+
+    regained = page.do(f"restart {members[first_back]}")
+    page.after(0.1)
+    page.after(4)
+    page.do(f"restart {members[1 - first_back]}")
+    pane = " ".join(strip_tags(page.after(3)["pane"]).split())
+    [ended] = page.ended()
+    assert ended.incident.problems[0].name == "etcd"
+    assert (ended.start, ended.end) == pytest.approx((lost, regained), abs=0.1)
+    assert f"{members[0]}: not responding, from 00:00:22 to 00:00:3{6 if first_back else 2}" in pane
+
+
+def test_an_election_is_announced_and_is_no_outage_of_etcd():
+    page = Dashboard(web_cluster())
+    killed = page.leader()
+    page.do(f"kill {killed}")
+    [electing] = page.after(0.1)["stages"]
+    assert electing["end"] == "etcd has a leader again, and can accept writes."
+    assert texts(page.after(4))[1:] == [f"etcd has elected {page.leader()} as its new leader."]
+    page.do(f"restart {killed}")
+    page.after(2)
+    assert [each.incident.problems[0].name for each in page.ended()] == [killed]
+    page.do(f"kill {killed}")
+    assert texts(page.after(1)) == [f"{killed} is not responding."]
+
+
+@pytest.mark.parametrize("pause", [2, 17])
+def test_an_incident_does_not_count_the_failures_of_a_healed_one(pause):
+    page = with_stale_rules(world := web_cluster())
+    healed = page.do("restart kube-proxy/worker-1")
+    page.after(pause)
+    killed = page.do("kill node/worker-2")
+    page.after(5)
+    [incident] = incidents(view_of(world))
+    assert (incident.cause.name, incident.failed_requests) == ("worker-2", page.failed(killed, world.now))
+    restarted = page.do("restart node/worker-2")
+    page.after(12)
+    of_node, of_proxy = page.ended()
+    assert (of_proxy.end, of_node.start, of_node.end) == pytest.approx((healed, killed, restarted), abs=1.1)
+    counts = [each.failures["service/default/web"].requests for each in (of_proxy, of_node)]
+    assert counts == [page.failed(0, healed), page.failed(killed, world.now)]
+
+
+def test_a_repair_is_shown_as_a_recovery_and_ends_the_incident_within_seconds():
+    page = with_stale_rules(web_cluster())
+    page.do("restart kube-proxy/worker-1")
+    for seconds in (0.1, 1):
+        report = page.after(seconds)
+        assert texts(report) == [report["headline"]] == ["Requests to web are recovering."]
+        assert "Requests to web are recovering</a>" in report["pane"]
+    assert "headline" not in page.after(4)
+
+
+def test_a_repair_is_a_recovery_for_a_client_that_calls_rarely():
+    add_client(world := web_cluster(), "client", "http://web")
+    world.run(6)
+    page = with_stale_rules(world, world.get("pods", "default", "client")["spec"]["nodeName"], 36)
+    page.do("restart kube-proxy/" + world.get("pods", "default", "client")["spec"]["nodeName"])
+    assert {page.after(3).get("headline") for _ in range(8)} == {"Requests to web are recovering.", None}
+
+
+def test_another_change_is_no_repair():
+    page = with_stale_rules(web_cluster())
+    kubectl(page.world, "create configmap other")
+    assert page.after(5)["headline"] == "Requests to Service web are failing."
