@@ -77,6 +77,20 @@ class NotKept(NothingThere):
     """The requested data was not recorded for this point in time."""
 
 
+class NoSuchObject(NothingThere):
+    """No object has this key now."""
+
+    def __init__(self, resource: Resource, key: Key) -> None:
+        super().__init__(
+            tr(
+                "{resource} {key} was not found; if it was deleted, the event log shows what happened",
+                resource=resource.kind,
+                key=key,
+            )
+        )
+        self.resource, self.key = resource, key
+
+
 def resource_named(name: str, registry: Registry = BUILT_IN) -> Resource:
     """Return the resource with this name. Raises NothingThere."""
     row = registry.find(name)
@@ -439,13 +453,7 @@ class ClusterView:
         """Return one object. Raises NothingThere."""
         found = self.objects.get(resource, namespace, name)
         if found is None:
-            raise NothingThere(
-                tr(
-                    "{resource} {key} was not found; if it was deleted, the event log shows what happened",
-                    resource=resource_named(resource, self.registry).kind,
-                    key=Key(namespace, name),
-                )
-            )
+            raise NoSuchObject(resource_named(resource, self.registry), Key(namespace, name))
         return found
 
     def versions(self, resource: str, namespace: str, name: str) -> Sequence[Version]:

@@ -1,5 +1,6 @@
 """The errors that reject a command, and the HTTP status of each. Pages and the control API share them."""
 
+from http import HTTPStatus
 from typing import Any
 
 from core.analysis.incidents.impact.queries import NotKept
@@ -66,8 +67,9 @@ def refusal(error: Exception) -> tuple[str, int, dict[str, Any]]:
             return text, 409, {"changed": False}
         case Cluster.DoesNotExist():
             return tr("the cluster was deleted during the request"), 404, {}
-        case ApiError():
-            return error.message, error.code, {}
+        case ApiError():  # a 5xx status would report a failure of the simulated cluster as one of this server
+            is_failure = error.code >= HTTPStatus.INTERNAL_SERVER_ERROR
+            return error.message, HTTPStatus.FAILED_DEPENDENCY.value if is_failure else error.code, {}
         case UnknownAction() | UnknownSubject() | NothingThere() | NotKept():
             return text, 404, {}
         case InvalidExperiment():

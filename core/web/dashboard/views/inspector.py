@@ -6,9 +6,9 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_GET
 
-from core.analysis.readmodel.cluster_view import HIDDEN, ClusterView, NothingThere
+from core.analysis.readmodel.cluster_view import HIDDEN, ClusterView, NoSuchObject, NothingThere
 from core.analysis.readmodel.secrecy import EXPLANATIONS
-from core.lib.language import tr, translate_noted
+from core.lib.language import tr, translate_noted, trc
 from core.models import Cluster
 from core.simulator.engine.history.past import Forgotten
 from core.web.common.access.rights import Permission
@@ -54,6 +54,8 @@ def panel_of(request: HttpRequest, cluster: Cluster, kind: str, subject: str) ->
             return gone(request, tr(ONLY_NOW[kind]), subject or kind)
         if isinstance(found := select_panel(view, kind, subject), str):
             return gone(request, found, subject or kind, kick=tr(HIDDEN))
+    except NoSuchObject as error:
+        return _absent(request, view, error, subject or kind)
     except (Forgotten, NothingThere) as error:
         return gone(request, str(error), subject or kind)
     template, panel = found
@@ -68,6 +70,14 @@ def panel_of(request: HttpRequest, cluster: Cluster, kind: str, subject: str) ->
     response = render(request, panel_templates(template), context)
     response.headers["Cache-Control"] = "no-store"
     return response
+
+
+def _absent(request: HttpRequest, view: ClusterView, error: NoSuchObject, subject: str) -> HttpResponse:
+    """A deletion is no error. In an exercise, it can be the fault that the student has to find."""
+    if view.hidden or not view.versions(error.resource.name, *error.key):
+        return gone(request, str(error), subject)
+    message = tr("{kind} {key} was deleted", kind=error.resource.kind, key=error.key)
+    return gone(request, message, subject, kick=trc("of what was clicked", "deleted"))
 
 
 def _fix_offer(view: ClusterView, address: str, panel: Panel) -> FixOffer | None:
@@ -94,6 +104,6 @@ def misspelt(request: HttpRequest, rest: str) -> HttpResponse:
 
 
 def gone(request: HttpRequest, message: str, subject: str, status: int = 200, kick: str = "") -> HttpResponse:
-    """A panel that only shows that there is nothing, and why. `kick`: where it is, if it is not gone."""
+    """A panel that only shows that there is nothing, and why. `kick` replaces “not found” if that is no error."""
     context = {"message": translate_noted(message), "subject": subject, "kick": kick}
     return render(request, f"{TEMPLATES}/gone.html", context, status=status)

@@ -76,7 +76,7 @@ def test_without_the_api_server_the_preview_says_that_the_request_would_fail(cli
     do(world, "kill apiserver", wait=None)
     found = preview(client).json()
     assert (found["outlook"], len(found["lines"])) == ("refused", 1)
-    assert send(client, "do/by-hand", action=BIND).status_code == 503
+    assert send(client, "do/by-hand", action=BIND).status_code == 424
 
 
 def test_bad_action_is_refused_as_plain_text(client: Client, world: World) -> None:

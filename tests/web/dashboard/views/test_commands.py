@@ -1,9 +1,13 @@
 """What the buttons send and get: commands by htmx, answered with the fragment that changed."""
 
+import logging
+
 import pytest
 from django.test import Client
 
 from core.models import Cluster, Component, EtcdMember
+from core.simulator.engine.creation import demo
+from tests.support.builders import make_pod
 from tests.support.markup import compact
 from tests.support.web.dashboard.views.htmx import HTMX, said, send
 from tests.support.world import World
@@ -141,3 +145,22 @@ def test_page_of_a_cluster_that_is_gone_gets_a_fragment_not_a_page_in_it(client:
     assert answer.status_code == 404
     assert "no clusters exist yet" in answer.content.decode()
     assert "<html" not in answer.content.decode()
+
+
+def test_the_panel_of_a_deleted_object_shows_no_error(client: Client, lab: World) -> None:
+    lab.create("pods", make_pod("web").obj())
+    page = send(client, "do/deed", verb="delete", target="pods/default/web", here="pod/default/web").content.decode()
+    assert '<p class="why">Pod default/web was deleted.</p>' in page
+    assert "not found" not in page
+
+
+def test_a_write_without_a_quorum_is_no_error_of_the_server(
+    client: Client, lab: World, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(logging.getLogger("django"), "propagate", True)
+    lab.create("deployments.apps", demo.deployment())
+    for member in ("etcd-1", "etcd-2"):
+        send(client, "do/fault", verb="kill", target=member)
+    answer = send(client, "do/deed", verb="scale", target="deployments.apps/default/web", to="+1")
+    assert [record.getMessage() for record in caplog.records if record.levelno >= logging.ERROR] == []
+    assert (answer.status_code, said(answer)) == (424, ("etcdserver: request timed out", "bad"))
