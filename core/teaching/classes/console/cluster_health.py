@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.journal.actors import STUDENT, TEACHER
-from core.journal.traffic import failed_percent, sum_of_edges
+from core.journal.traffic import failed_percent, is_troubled, sum_of_edges
 from core.lib.language import language, tr
 from core.models import Cluster
 
@@ -73,7 +73,7 @@ def _result_of(cluster_id: int, language_code: str) -> _Result:
 
 
 def _main_incident(view: ClusterView) -> str:
-    """Prefer what the student has caused, and name an instructor's fault last."""
+    """Prefer an incident that harms requests, then what the student has caused. Name an instructor's fault last."""
     # With the explanations, these imports would delay the start of a web process.
     from core.analysis.incidents.detection import failing
     from core.analysis.incidents.grouping import incidents
@@ -82,11 +82,17 @@ def _main_incident(view: ClusterView) -> str:
     unexpected, _ = split_expected(view, failing(view))
     if not unexpected:
         return ""
-    main = min(incidents(view, unexpected), key=lambda each: ORDER_OF_ACTORS[_actor_of(each)])
+    found = incidents(view, unexpected)
+    main = min(found, key=lambda each: (not _harms_requests(view, each), ORDER_OF_ACTORS[_actor_of(each)]))
     text = main.problems[0].text
     if _actor_of(main) == TEACHER:
         return tr("{incident} (caused by an instructor)", incident=text)
     return text
+
+
+def _harms_requests(view: ClusterView, incident: Incident) -> bool:
+    troubled = {edge.target.lower() for edge in view.recent_traffic.edges if is_troubled(edge)}
+    return not incident.is_recovering and any(problem.subject in troubled for problem in incident.problems)
 
 
 def _actor_of(incident: Incident) -> str:
