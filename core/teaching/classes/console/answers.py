@@ -21,7 +21,7 @@ from core.teaching.exercise_format.steps import Predict, Step, Write
 from core.teaching.runs.records import has_passed
 from core.teaching.runs.shuffling import shuffled
 
-FIELDS = ("student", "step", "kind", "first", "answer", "truth", "right", "tries", "hints", "passed")
+FIELDS = ("student", "step", "kind", "first", "answer", "truth", "right", "tries", "hints", "passed", "first_right")
 
 
 class Reveal(StrEnum):
@@ -142,14 +142,16 @@ def _answer_fields(step: Step, record: dict[str, Any], say: Say) -> dict[str, An
     question: Question | None = getattr(step, "question", None)
     given, truth = record["given"], record.get("truth")
     tell: Callable[[Any], str] = partial(question.answer.tell, say=say) if question else str
+    is_judged = question is not None and given is not None
     return {
         "first": None if given is None else tell(_first(record)),
         "answer": None if given is None else tell(given),
         "truth": tell(truth["value"]) if truth else None,
-        "right": None if question is None or given is None else _is_right(step, record),
+        "right": _is_last_right(step, record) if is_judged else None,
         "tries": record["tries"],
         "hints": record["hints"],
         "passed": has_passed(record),
+        "first_right": _is_first_right(step, record) if is_judged else None,
     }
 
 
@@ -157,6 +159,23 @@ def _first(record: dict[str, Any]) -> Any:
     """What was said at first; of older records only the last is known."""
     first = record.get("first")
     return record["given"] if first is None else first
+
+
+def _is_last_right(step: Step, record: dict[str, Any]) -> bool | None:
+    """The lab does not record whether an answer is right that replaces the one that passed."""
+    if isinstance(step, Predict):
+        return _is_right(step, record)
+    if record["passed"] is None:
+        return False
+    return True if record.get("passing_answer") in (None, record["given"]) else None
+
+
+def _is_first_right(step: Step, record: dict[str, Any]) -> bool | None:
+    if isinstance(step, Predict):
+        return _is_right(step, record | {"given": _first(record)})
+    if record["passed"] is None:
+        return False
+    return bool(record["tries"] == 1 or record.get("passing_answer") == _first(record))
 
 
 def _is_right(step: Step, record: dict[str, Any]) -> bool | None:

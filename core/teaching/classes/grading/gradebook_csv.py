@@ -124,6 +124,6 @@ def _cells(gradebook: Gradebook, row: Row, dialect: Dialect) -> Iterator[str]:
 
 def _grade_cells(column: Column, grade: Grade, dialect: Dialect, zone: str) -> Iterator[str]:
     yield from map(dialect.number, (grade.points, column.maximum_of(grade), grade.points_on_time))
-    yield from (tr(grade.status.value), dialect.time(grade.handed_in, zone))
+    yield from (tr(grade.status.value), dialect.time(grade.handed_in if grade.is_handed_in else None, zone))
     yield dialect.number(None if grade.handed_in is None else grade.minutes_late)
     yield dialect.number(None if grade.seconds is None else round(grade.seconds / 60, 1))
