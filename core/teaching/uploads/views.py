@@ -29,6 +29,7 @@ from core.teaching.exercise_format.loading.registry import drill_catalog, lab_ca
 from core.teaching.labs.forms import UploadForm
 from core.teaching.parsing.translations import FILES
 from core.teaching.runs.waivers import proofs_of
+from core.teaching.uploads.usage import usage_of
 from core.web.common.access import staff
 from core.web.common.access.visitor import visitor_of
 from core.web.common.pages import waits_for_job
@@ -73,7 +74,9 @@ def labs(request: HttpRequest) -> HttpResponse:
         folders = sorted(pack.glob("[!.]*"))
         own_folders |= {lab_name(folder): folder for folder in folders if folder.is_dir()}
         own_drills = [drills[name] for name in map(lab_name, folders) if name in drills]
-        packs.append((pack.name, [folder.name for folder in folders], own_drills, role >= staff.StaffRole.CO_TEACHER))
+        usage = usage_of([lab_name(folder) for folder in folders if folder.is_dir()], user)
+        may_remove = role >= staff.StaffRole.CO_TEACHER
+        packs.append((pack.name, [folder.name for folder in folders], own_drills, usage, may_remove))
     context = {"packs": packs, "problems": problems, "broken": visible(request, lab_catalog().problems)}
     return render(request, "labs/own.html", context | {"proofs": proofs_of(own_folders)}, status=status)
 

@@ -280,3 +280,18 @@ def test_a_fork_fails_whole_if_the_class_is_deleted_meanwhile(monkeypatch):
     with pytest.raises(Cluster.DoesNotExist):
         forks.fork(original, "private-copy")
     assert not Cluster.objects.exists()
+
+
+def test_removing_an_assigned_upload_warns_and_names_only_the_readers_classes():
+    owner = login("grace")
+    upload(owner, SOUND)
+    assert "Remove anyway" not in owner.get("/own-labs/").text
+    owner.post("/class/", {"lab": "mine"})
+    Course.objects.update(name="Cloud")
+    private = courses.create("Private", "UTC", User.objects.create_user("colleague"))
+    Course.objects.filter(pk=private.pk).update(is_private=True)
+    private.assignments.create(kind="exam", lab="cka", exam_tasks=["mine"])
+    private.assignments.create(kind="lab", lab="why-three")
+    page = owner.get("/own-labs/").text
+    assert "2 assignments use this upload" in page
+    assert ("Remove anyway" in page, "Cloud" in page, "Private" in page) == (True, True, False)
