@@ -79,6 +79,7 @@ MIDDLEWARE = [
     "django_htmx.middleware.HtmxMiddleware",
     "core.web.common.guards.middleware.check_permissions",
     "core.web.dashboard.hidden_names.hide_names",
+    "core.web.dashboard.live_drill_clock.use_live_drill_clock",
     "core.web.common.body_refusals.body_refusals",
     "core.teaching.classes.student_work.student_views.resume_in_turn",
 ]

@@ -19,6 +19,7 @@ LEFT_OUT = (
     "django.middleware.clickjacking",  # the outer page shows every page in a frame
     "django.middleware.gzip",
     "core.web.dashboard.hidden_names",  # the only visitor owns the clusters
+    "core.web.dashboard.live_drill_clock",
 )
 INSTALLED_APPS = [name for name in installed.INSTALLED_APPS if not name.startswith(LEFT_OUT)]
 MIDDLEWARE = [name for name in installed.MIDDLEWARE if not name.startswith(LEFT_OUT)]

@@ -4,7 +4,7 @@ import { RAFT_ELECTION, WRITE } from './events.gen.js';
 import { tr, trn } from './language.js';
 import { chapters, counted, START, withStartFolded } from './lines.js';
 import { keep, kept } from './memory.js';
-import { clock } from './words.js';
+import { clock, shortClock } from './words.js';
 
 const SHOWN = 60; // lines
 const MEMORY = 'cluster-viz.log-details';
@@ -106,4 +106,4 @@ function brief(line, isNewest = false) {
 }
 
 /** Seconds as the story writes them: tenths in the first hour, then there is no room for them. Pure. */
-export const moment = (seconds) => (seconds < 3600 ? clock(seconds, 1).slice(3) : clock(seconds, 0).replace(/^0/, ''));
+export const moment = (seconds) => (seconds < 3600 ? shortClock(seconds, 1) : clock(seconds, 0).replace(/^0/, ''));

@@ -8,7 +8,7 @@ import { stripOf } from './request-strip.js';
 import { Scene } from './scene.js';
 import { steps } from './series.js';
 import { nextMark } from './timeline.js';
-import { clamp, clock } from './words.js';
+import { clamp, clock, clockOffset, shortClock } from './words.js';
 
 const LEFT = 96; // pixels before the oldest moment, for the names of the plots
 const STATE = 96; // and behind the present, for the words: LIVE, PAUSED, AS IT WAS
@@ -38,12 +38,14 @@ const TICK_WIDE = 62; // pixels that a tick's time takes with the room around it
 /** The finest ticks whose times do not touch. Pure. */
 export const tickEvery = (span, width) => TICKS.find((every) => (every * width) / span >= TICK_WIDE) ?? span;
 
-/** Where the times stand: [{x, say}] for a bar of `width` pixels. `started`: when the clock was at zero. Pure. */
+/** Where the times stand: [{x, say}] for a bar of `width` pixels. `started`: when the cluster started. */
 export function ticks([from, to], started, width) {
   const every = tickEvery(to - from, width);
   const list = [];
-  for (let tick = Math.ceil((from - started) / every - 1e-6) * every; tick <= to - started; tick += every) {
-    list.push({ x: ((tick + started - from) / (to - from)) * width, say: clock(tick, 0).replace(/^00:/, '') });
+  const zero = started + clockOffset();
+  for (let tick = Math.ceil((from - zero) / every - 1e-6) * every; tick <= to - zero; tick += every) {
+    const age = clockOffset() + tick + (tick < 0 ? -1e-6 : 1e-6); // so that a rounding error cuts off no second
+    list.push({ x: ((tick + zero - from) / (to - from)) * width, say: shortClock(age, 0) });
   }
   return list;
 }

@@ -1,4 +1,4 @@
-// Numbers and times as people read them. Pure.
+// Numbers and times as people read them. Pure, apart from the offset of the page's clock.
 import { SIGNS, TERMS } from './events.gen.js';
 import { decimal, tr, trc } from './language.js';
 
@@ -22,14 +22,22 @@ export function span(seconds) {
   return rest ? `${first} ${high} ${rest} ${low}` : `${first} ${high}`;
 }
 
-/** Seconds since the cluster began, as the clock shows them: "00:04:12.3". */
+/** The age of the cluster at which the page's clock shows zero. core/web/dashboard/live_drill_clock.py sets it. */
+export const clockOffset = () => Number(globalThis.document?.body?.dataset?.clockOffset ?? 0);
+
+/** Seconds since the cluster began, as the page's clock shows them: "00:04:12.3", or "−00:00:30.0" before zero. */
 export function clock(seconds, digits = 1) {
-  const value = Math.max(0, seconds);
+  const shown = Math.max(0, seconds) - clockOffset();
+  const sign = shown <= -(10 ** -digits) ? '−' : '';
+  const value = Math.abs(shown);
   const whole = Math.floor(value);
   const parts = [Math.floor(whole / 3600), Math.floor(whole / 60) % 60, whole % 60].map((part) => String(part).padStart(2, '0'));
   const tail = digits ? `.${Math.floor((value - whole) * 10 ** digits).toString().padStart(digits, '0')}` : '';
-  return decimal(parts.join(':') + tail);
+  return sign + decimal(parts.join(':') + tail);
 }
+
+/** Like `clock`, but without the hours while they are zero: "04:12.3". */
+export const shortClock = (seconds, digits = 1) => clock(seconds, digits).replace(/^(−?)00:/, '$1');
 
 // The letters that names are drawn from (k8s.io/apimachinery/pkg/util/rand): no vowels, so that no words come out.
 export const RANDOM = '[bcdfghjklmnpqrstvwxz2456789]';

@@ -2,7 +2,7 @@
 // Places and labels the elements of the History view.
 /** @import {Range} from './types.js' */
 import { html } from '../dom.js';
-import { clock } from '../words.js';
+import { shortClock } from '../words.js';
 
 /** @type {(at: number, range: Range) => number} */
 export const percentOf = (at, [start, end]) => 100 * Math.min(1, Math.max(0, (at - start) / (end - start)));
@@ -15,7 +15,7 @@ export function placed(element, range, start, end) {
 }
 
 /** @type {(seconds: number, digits?: number) => string} */
-export const timeText = (seconds, digits = 0) => clock(seconds + 1e-6, digits).replace(/^00:/, '');
+export const timeText = (seconds, digits = 0) => shortClock(seconds + 1e-6, digits);
 
 /**
  * The letter that tells two compared histories apart, or nothing for a single one.

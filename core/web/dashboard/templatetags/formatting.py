@@ -1,6 +1,8 @@
 """Formats durations, times and values for display. Python code and templates use the same functions."""
 
 import re
+from collections.abc import Callable
+from contextvars import ContextVar
 from typing import Any
 
 import orjson
@@ -15,6 +17,9 @@ from core.lib.language import durations, tr, trc
 register = template.Library()
 VALUE_MAX = 80  # characters
 
+find_clock_offset: ContextVar[Callable[[], float]] = ContextVar("find_clock_offset", default=float)
+"""`core.web.dashboard.live_drill_clock` sets it for a request."""
+
 span = register.filter(durations.span)
 ago = register.filter(formatting.ago)
 capitalized = formatting.capitalized
@@ -26,11 +31,18 @@ def lasting(seconds: float) -> str:
     return durations.duration(seconds) if seconds >= 0.001 else ""
 
 
+@register.simple_tag
+def clock_offset() -> float:
+    """Return the age of the cluster at which the page's clock shows zero."""
+    return find_clock_offset.get()()
+
+
 @register.filter
 def clock(seconds: float) -> str:
-    """Format seconds since the cluster started, as its clock shows them: `00:04:12`."""
-    whole = max(0, int(seconds))
-    return f"{whole // 3600:02}:{whole // 60 % 60:02}:{whole % 60:02}"
+    """Format seconds since the cluster started, as the page's clock shows them: `00:04:12`, or `−00:00:30` before zero."""
+    shown = int(max(0, seconds) - clock_offset())
+    whole = abs(shown)
+    return f"{'−' if shown < 0 else ''}{whole // 3600:02}:{whole // 60 % 60:02}:{whole % 60:02}"
 
 
 @register.filter

@@ -1,11 +1,14 @@
 """The page of a team: what teammates share, what it leaves out, and how it follows the live drill."""
 
+import re
+
 import pytest
 from django.test import Client
 
-from core.models import TeamMember
+from core.models import Cluster, TeamMember
 from core.teaching.classes.enrollment import roster
 from core.teaching.classes.live_drills import lifecycle, teams
+from core.teaching.classes.live_drills.board.rows import read_board
 from core.teaching.classes.live_drills.debrief import navigation
 from core.teaching.classes.room import own_polls
 from core.teaching.classes.student_work.notices.versions import PageKey, read_versions
@@ -147,3 +150,17 @@ def test_the_last_step_of_the_debrief_stops_sending_students_to_the_projector():
     lifecycle.end(room.live)
     assert "team" in changed_parts(room, 1, lambda: navigation.go_to(room.live, "end", "board"))
     assert "Look at the projector" not in status(room, 1, team=1).text
+
+
+def test_the_clock_of_a_team_shows_the_time_of_the_board():
+    room = LiveRoom(students=1)
+    lifecycle.pause(room.live)
+    Cluster.objects.update(clock_base=room.live.began + 125.5)
+    cluster = room.cluster(1)
+    assert read_board(room.live).clock == "2:05"
+    for browser in (room.students[1], room.teacher):
+        text = browser.get(f"/clusters/{cluster.name}/text/").text
+        assert "Clock 00:02:05, paused" in text
+        assert "−00:" in text, "the event log has the set-up"
+        page = browser.get(f"/clusters/{cluster.name}/", follow=True).text
+        assert cluster.started + float(re.search(r'data-clock-offset="([^"]+)"', page)[1]) == room.live.began

@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { nearest } from '../../../../static/js/keys.js';
 import { moment } from '../../../../static/js/story.js';
 import { nameOf } from '../../../../static/js/model/replicas.js';
+import { ticks } from '../../../../static/js/timebar.js';
 import { clock, letter, podName, span } from '../../../../static/js/words.js';
 
 test('arrows go to the nearest thing in their direction', () => {
@@ -31,4 +32,11 @@ test('no two roles share a sign', () => {
   const signs = [...roles.map((role) => letter({ state: 'running', role })), letter({ state: 'stopped' }), letter({ state: 'paused' })];
   assert.equal(new Set(signs).size, signs.length);
   assert.ok(!signs.includes('?'));
+});
+
+test('the clock, the event log and the time bar of a team count from the start of the live drill', (t) => {
+  globalThis.document = { body: { dataset: { clockOffset: '75.3' } } };
+  t.after(() => delete globalThis.document);
+  assert.deepEqual([clock(75.29), clock(200.85), moment(45.25), moment(200.85)], ['00:00:00.0', '00:02:05.5', '−00:30.0', '02:05.5']);
+  assert.deepEqual(ticks([1000, 1200], 1000, 250).map(({ say }) => say), ['−01:00', '00:00', '01:00', '02:00']);
 });
