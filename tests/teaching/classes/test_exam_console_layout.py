@@ -2,12 +2,14 @@
 
 import pytest
 
-from core.models import Exam, LabRun
+from core.models import AssignmentWork, Component, Course, Exam, LabRun
 from core.teaching.classes.assigning import assignments
 from tests.support.chromium import chromium
 from tests.support.teaching.classroom.exam_attempts import PASSED, SKIPPED, attempt, enroll, exam, graded
 from tests.support.teaching.classroom.people import student_in
 from tests.support.teaching.classroom.static_pages import show
+from tests.support.teaching.classroom.students import seat
+from tests.support.teaching.classroom.watching import add_command
 from tests.support.world import World
 
 __all__ = ["exam"]
@@ -44,3 +46,25 @@ def test_the_console_of_a_lab_has_room_for_three_students(client):
         for html in pages:
             box = show(browser, html).locator(".students tbody tr").bounding_box()
             assert box["y"] + 3 * box["height"] <= 650
+
+
+def test_a_failed_command_leaves_room_for_the_other_columns(client, wall_clock):
+    course = Course.objects.create(code="ABCDE", opened=0)
+    course.current = course.assignments.create(lab="why-three")
+    course.save()
+    seat(course.current, "Student Number One")
+    AssignmentWork.objects.update(joined=wall_clock.time, seen=wall_clock.time, help_requested=wall_clock.time)
+    LabRun.objects.update(step=1, moved=wall_clock.time)
+    cluster = AssignmentWork.objects.get().cluster
+    for number in range(6):
+        Component.objects.create(cluster=cluster, target=f"worker-{number}", kind="node", since=0)
+    add_command("kubectl create configmap " + "very-long-name-" * 10, 1)
+    pages = [client.get("/class/ABCDE/", headers={"Accept-Language": code}).text for code in ("en", "de")]
+    with chromium() as browser:
+        for html in pages:
+            page = show(browser, html)
+            page.set_viewport_size({"width": 1280, "height": 650})
+            name, step, *_, problems, actions = (cell.bounding_box() for cell in page.locator(".students td").all())
+            assert min(name["width"], step["width"], problems["width"]) >= 150
+            table = page.locator("#grid").bounding_box()
+            assert actions["x"] + actions["width"] <= table["x"] + table["width"] + 1
