@@ -53,7 +53,7 @@ urlpatterns = [
     route(f"{CLASS}/", views.console, "class", ASSISTANTS_READ, "classroom/#use-the-console"),
     route(f"{CLASS}/load", load_views.warning, "class-load", ASSISTANTS_READ),
     route(f"{CLASS}/stuck", views.stuck, "class-stuck", ASSISTANTS_READ),
-    route(f"{CLASS}/help-answered", help_views.help_answered, "help-answered", ASSISTANTS_WRITE),
+    route(f"{CLASS}/help-requests", help_views.request_list, "help-requests", ASSISTANTS_WRITE),
     route(f"{CLASS}/new-names", new_name_views.console_list, "new-names", ASSISTANTS_READ),
     route(f"{CLASS}/projector/", views.projector, "projector", ASSISTANTS_READ),
     route(f"{CLASS}/room/", room_views.room_view, "room-view", ASSISTANTS_READ),

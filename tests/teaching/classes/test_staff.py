@@ -69,7 +69,7 @@ def test_every_class_route_checks_the_role():
     assert owners - open_routes(colleague, "class/<", samples) == {("POST", "class-staff")}
     assistants = open_routes(assistant, "class/<", samples)
     posts = {name for method, name in assistants if method == "POST"}
-    assert posts == {"grade", "help-answered", "week-grade", "written-answers"}
+    assert posts == {"grade", "help-requests", "week-grade", "written-answers"}
     assert ("GET", "access-words") in owners - assistants
     assert [code in each.get("/class/").text for each in (assistant, outsider)] == [True, False]
     assistant.post(work.page, {"action": "override", "points": "1", "note": "Oral exam"})

@@ -16,6 +16,7 @@ from core.teaching.classes.assigning.pauses import unpaused_seconds, with_pause
 from core.teaching.classes.class_settings import courses
 from core.teaching.classes.console import help_requests
 from core.teaching.classes.enrollment import roster
+from tests.support.teaching.classroom.help_requests import answer_form, requests_on
 from tests.support.teaching.classroom.live import OUTAGE
 from tests.support.teaching.classroom.students import seat
 from tests.support.world import World
@@ -102,7 +103,7 @@ def test_students_who_ask_for_help_come_first_until_they_get_an_answer(assignmen
         help_requests.ask(work)
         wall_clock.advance(1)
     assert [row[:23] for row in rows(client, assignment)[:2]] == ["Student 3 asks for help", "Student 2 asks for help"]
-    client.post("/class/ABCDE/help-answered", {"student": works[2].enrollment_id})
+    client.post("/class/ABCDE/help-requests", answer_form(requests_on(client, "/class/ABCDE/")[0]))
     assert ["asks for help" in row for row in rows(client, assignment)] == [True, False, False]
 
 

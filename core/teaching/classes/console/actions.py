@@ -26,6 +26,7 @@ from core.teaching.classes.live_drills.lookup import current_live_drill
 from core.teaching.classes.lookup import current_of
 from core.teaching.classes.room.own_polls import project_step
 from core.teaching.classes.waiting_line import waiting
+from core.teaching.classes.watching import projection
 from core.web.common.errors import BadRequest
 from core.web.common.forms import FaultForm
 from core.web.dashboard.templatetags.formatting import span
@@ -186,11 +187,12 @@ def _reveal(assignment: Assignment, arguments: Arguments) -> None:
 
 
 def _project(assignment: Assignment, arguments: Arguments) -> None:
-    """Show a student's cluster on the projector. Without a student, clear the projector."""
+    """Project a student's cluster in place of a poll or a terminal. Without a student, stop projecting it."""
     assignment.mirrored = _work(assignment, arguments)
     assignment.save(update_fields=["mirrored"])
     if assignment.mirrored:
         project_step(assignment.course, "")
+        projection.stop(assignment.course)
 
 
 def _remove(course: Course, arguments: Arguments) -> None:

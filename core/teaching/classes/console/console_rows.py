@@ -1,4 +1,4 @@
-"""Renders the console's table of students. It reloads every second, and most rows then differ only in their time."""
+"""Renders the console's students and the requests for help. Both reload often and change little, so rows are cached."""
 
 import re
 from collections.abc import Iterable, Sequence
@@ -9,7 +9,9 @@ from django.template.loader import render_to_string
 from django.utils.safestring import SafeString, mark_safe
 
 from core.lib.language import durations, language
+from core.teaching.classes import dates
 from core.teaching.classes.console.exam_progress import ExamProgress, ExamRow
+from core.teaching.classes.console.help_requests import OpenRequest
 from core.teaching.classes.console.progress import Progress, Row
 from core.web.dashboard.views.miniature import SIGNS
 
@@ -47,3 +49,15 @@ def render_exam_tables(people: Sequence[ExamProgress]) -> list[SafeString]:
 @lru_cache(ROWS_MAX)
 def _render_exam_row(row: ExamRow, language_code: str) -> str:
     return INDENT.sub("\n", render_to_string("classroom/exam-row.html", {"row": row, "time": TIME}))
+
+
+def render_requests(requests: Iterable[OpenRequest], class_code: str, zone: str) -> list[SafeString]:
+    """Return an `<li>` element for each request for help, in the current language."""
+    code = language()
+    return [mark_safe(_render_request(each, class_code, zone, code)) for each in requests]
+
+
+@lru_cache(ROWS_MAX)
+def _render_request(request: OpenRequest, class_code: str, zone: str, language_code: str) -> str:
+    context = {"item": request, "code": class_code, "time": dates.local(request.requested, zone), "zone": zone}
+    return INDENT.sub("\n", render_to_string("classroom/help/request.html", context))

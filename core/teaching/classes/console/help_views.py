@@ -1,19 +1,19 @@
-"""The student's button *Ask for help*, and the staff's action that marks a request as answered."""
+"""The student's button *Ask for help*, and the staff's list of open requests."""
 
 from http import HTTPStatus
 
-from django.http import Http404, HttpResponse
-from django.shortcuts import get_object_or_404, redirect, render
+from django.http import HttpResponse
+from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_http_methods, require_POST
+from django.views.decorators.http import require_http_methods
 
 from core.lib.language import marked, tr
 from core.models import Enrollment
 from core.teaching.classes.console import help_requests
+from core.teaching.classes.console.console_rows import render_requests
 from core.teaching.classes.console.help_requests import Requester
 from core.teaching.classes.live_drills.lookup import current_live_drill
 from core.teaching.classes.lookup import course_with, enrollment_in, find_work
-from core.teaching.labs.forms import parse_index
 from core.web.common.errors import BadRequest
 from core.web.common.forms import UNKNOWN_ACTION, Choice, CommandForm
 from core.web.common.notifications import with_notification
@@ -60,12 +60,14 @@ def _button(request: HtmxHttpRequest, requester: Requester) -> HttpResponse:
     return render(request, "classroom/help/button.html", {"requester": requester, "address": request.get_full_path()})
 
 
-@require_POST
-def help_answered(request: HtmxHttpRequest, code: str) -> HttpResponse:
-    """Close the requests of the student whose enrollment has the ID `student`."""
+@never_cache
+@require_http_methods(["GET", "POST"])
+def request_list(request: HtmxHttpRequest, code: str) -> HttpResponse:
+    """List the open requests of a class. A POST first marks the one with the key `request` as answered."""
     course = course_with(code)
-    student = parse_index(request.POST.get("student", ""))
-    if student is None:
-        raise Http404
-    help_requests.mark_answered(get_object_or_404(Enrollment, course=course, pk=student))
-    return HttpResponse(status=HTTPStatus.NO_CONTENT) if request.htmx else redirect("class", course.code)
+    if request.method == "POST":
+        help_requests.mark_answered(course, request.POST.get("request", ""))
+        if not request.htmx:
+            return redirect("class", course.code)
+    items = render_requests(help_requests.open_requests(course), course.code, course.time_zone)
+    return render(request, "classroom/help/requests.html", {"code": course.code, "items": items})

@@ -57,6 +57,7 @@ class Row(NamedTuple):
     code: str
     work_id: int
     enrollment: int
+    cluster: int
     name: str
     roster_id: str
     place: int
@@ -101,7 +102,7 @@ def _seat(assignment: Assignment, row: tuple[Any, ...], now: float) -> Seat:
     grade = grade_in(work, assignment, now)
     score = work.submissions, grade.points if grade.note else work.points, work.maximum
     run = step, moved, load_json(records or "{}")
-    return Seat(*person, *score, cluster, asleep, *run, grade.note, help_requested)
+    return Seat(*person, *score, cluster, asleep, *run, grade.note, None if assignment.closed else help_requested)
 
 
 def progress_of(
@@ -138,6 +139,7 @@ def _progress(
         code=assignment.code,
         work_id=seat.work_id,
         enrollment=seat.enrollment,
+        cluster=seat.cluster,
         name=seat.name,
         roster_id=seat.roster_id,
         place=place + 1,

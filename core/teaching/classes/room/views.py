@@ -19,7 +19,7 @@ from core.teaching.classes.room import own_polls
 from core.teaching.classes.room.content import content_of, public_lab
 from core.teaching.classes.room.forms import PollActionForm, QuestionForm
 from core.teaching.classes.room.own_polls import POLLS_MAX, Phase
-from core.teaching.classes.watching.projection import projection_in
+from core.teaching.classes.watching.staff_views import projection_context
 from core.teaching.exercise_format.model.lab import Lab
 from core.web.common.errors import BadRequest
 from core.web.common.origins import absolute_url, is_loopback
@@ -65,7 +65,7 @@ def console_context(
         "local_host": "" if course.closed else local_host(request),
         "active_poll": active and (active, own_polls.own_chart(active, Phase.ANSWER)),
         "closed_polls": [(poll, own_polls.own_chart(poll, Phase.ANSWER)) for poll in polls if poll != active],
-        "projection": None if course.closed else projection_in(course.pk),
+        **projection_context(course),
         "is_secret": course.current is not None and public_lab(course.current, lab) is None,
     }
 

@@ -39,11 +39,16 @@ def workplace_of(enrollment: Enrollment) -> Workplace | None:
     member = _memberships(enrollment).filter(live_drill__ended=None).first()
     if member and member.team.cluster:
         return Workplace(member.team.cluster, name_of(member.team))
-    last = kept_commands().filter(enrollment=enrollment).last()
-    if last and (workplace := workplace_in(last.cluster_id, enrollment)):
+    if workplace := workplace_of_last_command(enrollment):
         return workplace
     work = _works(enrollment).order_by("-seen").first()
     return workplace_in(work.cluster_id, enrollment) if work and work.cluster_id else None
+
+
+def workplace_of_last_command(enrollment: Enrollment) -> Workplace | None:
+    """Return the cluster of the student's last command, if the student still works in it."""
+    last = kept_commands().filter(enrollment=enrollment).last()
+    return workplace_in(last.cluster_id, enrollment) if last else None
 
 
 def workplace_in(cluster_id: int, enrollment: Enrollment) -> Workplace | None:

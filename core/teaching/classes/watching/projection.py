@@ -67,10 +67,17 @@ def answer(enrollment: Enrollment, projection_id: int, consent: str) -> None:
     announce_change(enrollment.course)
 
 
-def set_level(enrollment: Enrollment, projection_id: int, level: str) -> None:
-    """Have the room view show the same view of the diagram as the student's page."""
+def set_level(enrollment: Enrollment, projection_id: int, cluster_id: int, level: str) -> None:
+    """Have the room view show the same view of the diagram as the student's page, if that page has the same cluster."""
     with turn():
-        _open_request(enrollment, projection_id).update(level=level)
+        _open_request(enrollment, projection_id).filter(cluster=cluster_id).update(level=level)
+
+
+def projected_workplace(projection: Projection | None) -> Workplace | None:
+    """Return the cluster of a request, unless its student has left it or is taking an exam."""
+    if projection is None or following.is_taking_exam(projection.enrollment):
+        return None
+    return following.workplace_in(projection.cluster_id, projection.enrollment)
 
 
 def projected_terminal(course: Course) -> ProjectedTerminal | None:
@@ -78,9 +85,8 @@ def projected_terminal(course: Course) -> ProjectedTerminal | None:
     projection = projection_in(course.pk)
     if projection is None or not projection.has_consent or course.closed:
         return None
-    student = projection.enrollment
-    workplace = following.workplace_in(projection.cluster_id, student)
-    if workplace is None or following.is_taking_exam(student):
+    student, workplace = projection.enrollment, projected_workplace(projection)
+    if workplace is None:
         return None
     is_named = projection.consent == Consent.NAMED
     return ProjectedTerminal(

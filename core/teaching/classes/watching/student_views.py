@@ -13,6 +13,7 @@ from core.simulator.engine.clock import WallClock
 from core.teaching.classes.lookup import enrollment_in
 from core.teaching.classes.watching import commands, following, notice, projection
 from core.teaching.classes.watching.forms import ConsentForm
+from core.teaching.labs.forms import parse_index
 from core.web.common.access.visitor import visitor_of
 
 TEAM_COMMANDS = 12
@@ -28,28 +29,36 @@ def notice_shown(request: HttpRequest, code: str) -> HttpResponse:
 @never_cache
 @require_http_methods(["GET", "POST"])
 def status(request: HttpRequest, code: str) -> HttpResponse:
-    """Show who is following, and any request to project the terminal. Take the student's answer."""
+    """Show who is following, and any request to project. Take the student's answer. `?cluster=` is that of the page."""
     student = enrollment_in(request, code)
     if student is None:
         return HttpResponse()
+    cluster_id = parse_index(request.GET.get("cluster")) or 0
     if request.method == "POST":
-        _apply(student, **ConsentForm.read(request.POST))
-    asked = projection.projection_in(student.course_id)
-    is_open = asked and asked.enrollment_id == student.pk and asked.consent != Projection.Consent.REFUSED
+        _apply(student, cluster_id, **ConsentForm.read(request.POST))
+    asked = _open_request(student)
     context = {
-        "code": student.course.code,
+        "address": request.get_full_path(),
         "followers": following.current_followers(student.followers, WallClock().wall()),
-        "projection": asked if is_open and not student.course.closed else None,
+        "projection": asked,
+        "workplace": following.workplace_in(asked.cluster_id, student) if asked else None,
+        "cluster_id": cluster_id,
     }
     return render(request, "classroom/watching/status.html", context)
 
 
-def _apply(student: Enrollment, **fields: Any) -> None:
+def _open_request(student: Enrollment) -> Projection | None:
+    asked = projection.projection_in(student.course_id)
+    is_open = asked and asked.enrollment_id == student.pk and asked.consent != Projection.Consent.REFUSED
+    return asked if is_open and not student.course.closed else None
+
+
+def _apply(student: Enrollment, cluster_id: int, **fields: Any) -> None:
     projection_id = fields["projection"] or 0
     if fields["answer"]:
         projection.answer(student, projection_id, fields["answer"])
     if fields["level"]:
-        projection.set_level(student, projection_id, fields["level"])
+        projection.set_level(student, projection_id, cluster_id, fields["level"])
 
 
 @never_cache

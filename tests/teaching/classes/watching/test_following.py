@@ -11,6 +11,7 @@ from django.test.utils import CaptureQueriesContext
 
 from core.models import AssignmentWork, Cluster, Enrollment, Projection
 from core.simulator.engine.clock import WallClock
+from core.teaching.classes.assigning import assignments
 from core.teaching.classes.enrollment import roster
 from core.teaching.classes.student_work.notices.versions import PageKey, read_versions
 from core.teaching.classes.watching import commands, following, projection
@@ -18,6 +19,7 @@ from core.terminal.workstation.watched_output import cleaned
 from core.web.common.access.rights import MAY, Role
 from core.web.dashboard.socket_guard import admitted
 from tests.support.teaching.classroom.assignments import Assigned, folder
+from tests.support.teaching.classroom.help_requests import follow_link
 from tests.support.teaching.classroom.live import LiveRoom
 from tests.support.teaching.classroom.watching import (
     HTMX,
@@ -46,7 +48,7 @@ class Followed(Assigned):
         self.student = Enrollment.objects.get()
         self.address = f"{self.base}students/{self.student.pk}/"
         self.review = f"{self.base}runs/{AssignmentWork.objects.get().pk}/review/"
-        self.status = f"/me/watching/{self.student.course.code}/"
+        self.status = f"/me/watching/{self.student.course.code}/?cluster={Cluster.objects.get().pk}"
         add_command("kubectl expose deployment <hello>", 1, output="Error (AlreadyExists): <hello>")
 
     def ask(self):
@@ -58,6 +60,19 @@ class Followed(Assigned):
 
     def room(self):
         return self.teacher.get(f"{self.base}room/").text
+
+    def work_elsewhere(self):
+        """Run a command in a second assignment, and return its cluster."""
+        other = assignments.add(self.student.course, "cluster", "managed", assignments.Schedule(title="Homework"))
+        self.browser.post(f"/me/assignments/{other.pk}/open")
+        cluster = other.students.get().cluster
+        add_command("kubectl get elsewhere", cluster=cluster)
+        return cluster
+
+    def ask_on(self, address):
+        """Select *Ask to project* on a page, and return the page that follows."""
+        action = re.search(r'id="ask-to-project"[^>]*formaction="([^"]+)"', self.teacher.get(address).text)[1]
+        return self.teacher.post(action, follow=True).text
 
     def create_secret(self):
         with shells_in(Cluster.objects.get(), self.student) as (shell,):
@@ -307,13 +322,14 @@ def test_a_volunteer_debugs_a_live_drill_without_showing_a_teammate(redis):
     page = room.teacher.post(f"{room.base}students/{volunteer.pk}/project", follow=True).text
     assert "Team 1" in page
     form = {"projection": Projection.objects.get().pk, "answer": "unnamed", "level": "overview"}
-    room.students[1].post(f"/me/watching/{room.course.code}/", form)
+    room.students[1].post(f"/me/watching/{room.course.code}/?cluster={cluster.pk}", form)
     shown = room.teacher.get(f"{room.base}room/").text
     assert "kubectl get ingress" in shown
     assert "teammate" not in shown
     assert "<iframe" in shown
     volunteer.memberships.update(team=room.live.teams.get(number=2))
     assert "kubectl get ingress" not in room.teacher.get(f"{room.base}room/").text
+    assert "The room view shows the terminal" not in room.teacher.get(f"{room.base}live/").text
 
 
 @pytest.mark.soak
@@ -328,3 +344,63 @@ def test_a_teams_page_is_notified_of_its_own_commands_and_their_statuses():
     command.status = 0
     command.save()
     assert empty != running != version(key, "commands")
+
+
+def polled_part(browser, page, element_id):
+    return browser.get(re.search(rf'id="{element_id}"[^>]*hx-get="([^"]+)"', page)[1], headers=HTMX).text
+
+
+def test_follow_opens_the_cluster_of_the_row_and_stays_there(work):
+    opened_before = work.teacher.get(f"{work.address}follow/").text
+    work.work_elsewhere()
+    pages = [polled_part(work.teacher, opened_before, "followed")]
+    pages += [work.teacher.get(follow_link(work.teacher.get(each).text)).text for each in (work.base, work.review)]
+    for page in pages:
+        assert "kubectl expose" in page
+        assert "get elsewhere" not in page
+        assert "get elsewhere" in work.teacher.get(follow_link(page)).text
+
+
+def test_the_room_gets_the_followed_cluster_and_another_one_needs_new_consent(work):
+    of_row = follow_link(work.teacher.get(work.base).text)
+    work.work_elsewhere()
+    assert "kubectl expose" in work.ask_on(of_row)
+    assert "Cluster: A" in work.browser.get(work.status).text
+    work.answer("named")
+    assert ("expose" in work.room(), "elsewhere" in work.room()) == (True, False)
+
+    of_homework = follow_link(work.teacher.get(work.address).text)
+    assert "The room view shows the terminal of Ada in “A”" in work.teacher.get(of_homework).text
+    assert "Waiting for the consent" in work.ask_on(of_homework)
+    assert "Cluster: Homework" in work.browser.get(work.status).text
+    assert ("expose" in work.room(), "elsewhere" in work.room()) == (False, False)
+    work.answer("unnamed")
+    assert ("expose" in work.room(), "elsewhere" in work.room()) == (False, True)
+
+
+def test_only_the_page_of_the_projected_cluster_sets_the_view_of_the_diagram(work):
+    lab = work.open()
+    work.ask()
+    homework = f"/clusters/{work.work_elsewhere().name}/"
+    for page, has_diagram in ((homework, False), (lab, True)):
+        address = re.search(r'hx-get="(/me/watching/[^"]+)"', work.browser.get(page).text)[1]
+        action = re.search(r'class="consent"[^>]*hx-post="([^"]+)"', work.browser.get(address).text)[1]
+        work.browser.post(action, {"projection": Projection.objects.get().pk, "answer": "named", "level": "overview"})
+        assert ("<iframe" in work.room()) == has_diagram
+
+
+def test_projecting_a_cluster_replaces_a_projected_terminal(work):
+    work.ask()
+    work.answer("named")
+    work.teacher.post(f"{work.base}do/mirror", {"student": AssignmentWork.objects.get().pk})
+    assert "room-mirror" in work.room()
+    assert "on the projector" not in work.browser.get(work.status).text
+
+
+def test_a_cluster_that_is_not_the_students_is_neither_followed_nor_projected(work):
+    Client().post("/join/", {"code": work.student.course.code, "name": "Student 2"})
+    other = Cluster.objects.get(student__enrollment__name="Student 2")
+    for cluster in (other.pk, "x", "9" * 30):
+        assert "does not work in this cluster" in work.teacher.get(f"{work.address}follow/?cluster={cluster}").text
+        work.teacher.post(f"{work.address}project?cluster={cluster}")
+        assert not Projection.objects.exists()

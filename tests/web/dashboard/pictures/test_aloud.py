@@ -498,7 +498,7 @@ def test_a_class(visit: Visit) -> None:
     teacher.press(".class-tabs [href$='/staff/']", "[href$='/staff/'][aria-current]")
     teacher.judge("classroom/staff.html")
     teacher.page.goto(f"class/{code}/")
-    teacher.press(".students a.button:not([href$='/follow/'])", "[value=show]")
+    teacher.press(".students a.button:not([href*='/follow/'])", "[value=show]")
     teacher.judge("classroom/student.html")
     teacher.press("#last-commands a", "#ask-to-project")
     teacher.judge("classroom/watching/follow.html")
