@@ -9,13 +9,12 @@ from core.analysis.why.corrections.owners import may_be_test
 from core.analysis.why.mismatches import path_text, with_correction, wrong_field
 from core.analysis.why.unknown_image import listeners_of
 from core.analysis.why.view import View
-from core.lib.kube.objects import Key, Obj, key_of, labels_of
+from core.lib.kube.objects import Key, Obj, key_of
 from core.lib.kube.pods import node_of
-from core.lib.kube.selectors import matches
 from core.lib.kube.services import selects
 from core.lib.language import marked, tr
 from core.linux.network.objects import POLICIES, ListedObjects
-from core.linux.network.policy import FIELDS, INGRESS, Peer, admits, named_ports, rules_of
+from core.linux.network.policy import FIELDS, INGRESS, Peer, admits, named_ports, rules_of, selects_pod
 
 SERVICE_PORT = marked(
     "In the NetworkPolicy {name}, {field} has port {port} of the Service {service}, "
@@ -168,8 +167,7 @@ def left_out_rules(view: View, policy: Obj, direction: str) -> Clause | None:
 
 def selected_pods(view: View, policy: Obj) -> list[Obj]:
     """Return the Pods that a policy's `podSelector` matches."""
-    selector, pods = policy["spec"].get("podSelector") or {}, view.objects.all("pods", key_of(policy).namespace)
-    return [pod for pod in pods if matches(selector, labels_of(pod))]
+    return [pod for pod in view.objects.all("pods", key_of(policy).namespace) if selects_pod(policy, pod)]
 
 
 def _admits_any(objects: ListedObjects, entry: Obj, namespace: str) -> bool:

@@ -95,8 +95,12 @@ def label_keys(policy: Obj, direction: str) -> set[str]:
 
 def isolates(policy: Obj, direction: str, pod: Obj) -> bool:
     """Return whether a policy isolates a Pod of its own namespace."""
-    spec = policy.get("spec") or {}
-    return direction in (spec.get("policyTypes") or ()) and matches(spec.get("podSelector") or {}, labels_of(pod))
+    return direction in ((policy.get("spec") or {}).get("policyTypes") or ()) and selects_pod(policy, pod)
+
+
+def selects_pod(policy: Obj, pod: Obj) -> bool:
+    """Return whether a policy's `podSelector` matches a Pod of its own namespace."""
+    return matches((policy.get("spec") or {}).get("podSelector") or {}, labels_of(pod))
 
 
 def rules_of(policy: Obj, direction: str) -> Iterator[tuple[Obj, list[Obj]]]:

@@ -2,10 +2,13 @@
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.history import path_of
+from core.analysis.readmodel.secrecy import EXPLANATIONS
 from core.lib.kube.customresources import CustomResource
 from core.lib.kube.node_pools import machines_in
 from core.lib.language import tr
+from core.linux.network.objects import POLICIES
 from core.web.dashboard.inspect.hands import hands
+from core.web.dashboard.inspect.network_policies import pods_of_policy
 from core.web.dashboard.inspect.node_pools import ABOUT, pool_acts, pools_in
 from core.web.dashboard.inspect.object import custom, facts, words
 from core.web.dashboard.inspect.panel import Panel, well
@@ -28,6 +31,7 @@ def thing(view: ClusterView, subject: str) -> Panel:
     else:
         why, figures, made = words.why(found), list(words.numbers(found.workload)), list(map(words.child, found.made))
     is_pool = found.obj in pools_in(view)
+    is_policy = resource.name == POLICIES and EXPLANATIONS not in view.hidden
     return Panel(
         kick=resource.kind,
         title=found.name,
@@ -49,6 +53,7 @@ def thing(view: ClusterView, subject: str) -> Panel:
         rows={
             "machines": machines_in(found.obj) if is_pool else (),
             "usage_charts": usage_charts(view, found.obj),
+            "policy_selection": pods_of_policy(view, found.obj) if is_policy else None,
             "made": made[:MADE_SHOWN],
             "more": max(0, len(made) - MADE_SHOWN),
             "key": path_of(resource.name, found.namespace, found.name),

@@ -2,18 +2,26 @@
 
 from typing import Any, NamedTuple
 
-from core.lib.language import tr, trc
+from core.lib.language import marked, tr, trc
+from core.linux.network.objects import POLICIES
 from core.web.dashboard.inspect.object import facts
 from core.web.dashboard.inspect.panel import Why, well
 from core.web.dashboard.inspect.pod.brief import Brief
 from core.web.dashboard.inspect.workload import words as workloads
 from core.web.dashboard.inspect.workload.facts import Workload
 
+ABOUT_POLICY = marked(
+    "What is it? A NetworkPolicy isolates the Pods that it selects. In each direction that it lists, "
+    "they take part only in connections that a rule of this or another policy allows."
+)
+
 
 def why(found: facts.Thing) -> Why:
     """The sentence on top."""
     if found.workload:
         return workloads.why(found.workload)
+    if found.resource.name == POLICIES:
+        return well(tr(ABOUT_POLICY))
     return well(
         tr(
             "What is it? An object of kind {kind}. Its YAML below shows everything that the cluster stores about it.",

@@ -5,6 +5,7 @@ from core.lib.kube.unknown_images import unknown_containers
 from core.lib.language import tr, trc
 from core.web.dashboard.inspect.hands import hands
 from core.web.dashboard.inspect.impairments import degradable
+from core.web.dashboard.inspect.network_policies import policies_of_pod
 from core.web.dashboard.inspect.panel import Act, Panel
 from core.web.dashboard.inspect.pod import facts, words
 from core.web.dashboard.inspect.usage_charts import usage_charts
@@ -41,6 +42,7 @@ def pod(view: ClusterView, subject: str) -> Panel:
                 (tr(words.STEPS[step.type]), step) for step in found.steps if not (step.is_done and found.life.first)
             ],
             "unknown_images": unknown_containers(view.find("pods", namespace, name)),
+            "policy_selection": policies_of_pod(view, view.find("pods", namespace, name)),
             "upcoming": words.upcoming(found.next),
         },
         yaml=highlighted(view.served(view.find("pods", namespace, name))),
