@@ -42,6 +42,15 @@ def with_meant_rule(
     return with_correction(clause, Field.of(POLICIES, policy, values[0][0]), values[0][1])
 
 
+def meant_labels(view: View, policy: Obj) -> dict[str, str]:
+    """Return the labels for a `podSelector` that matches nothing, if only one set of labels nearly matches it."""
+    written = policy["spec"]["podSelector"].get("matchLabels") or {}
+    pods = pods_and_templates(view, key_of(policy).namespace)
+    candidates = (corrected_labels(written, labels_of(pod), by_value=True) for pod in pods)
+    near = [labels for labels in candidates if labels and labels != written]
+    return near[0] if near and all(labels == near[0] for labels in near) else {}
+
+
 def _selection(view: View, policy: Obj, direction: str, pod: Obj) -> Values:
     """The policy has a rule for the connection, but applies to no Pod."""
     selector = policy["spec"]["podSelector"]

@@ -26,6 +26,7 @@ class NoticeKind(StrEnum):
     MISSED_ROLE = "missed-role"
     UNKNOWN_RESOURCE = "unknown-resource"
     CLUSTER_RESOURCE = "cluster-resource"
+    UNUSED_POLICY = "unused-policy"
     LEFT_OUT_RULES = "left-out-rules"
     SPLIT_SELECTORS = "split-selectors"
     SERVICE_PORT = "service-port"

@@ -1,9 +1,14 @@
-"""Notices about the rules of NetworkPolicies that allow something else than they were written for."""
+"""Notices about NetworkPolicies that select no Pod, and rules that allow something else than they were written for."""
 
 from collections.abc import Iterator
 
+from core.analysis.references.model import Field, Kind, Reference, State
+from core.analysis.references.table import references_of
 from core.analysis.why import policy_rules
-from core.analysis.why.answer import Clause
+from core.analysis.why.answer import Clause, holds
+from core.analysis.why.corrections.policies import meant_labels
+from core.analysis.why.formatting import short_list
+from core.analysis.why.mismatches import path_text, with_correction, with_field, with_reference
 from core.analysis.why.notices.model import Notice, NoticeKind
 from core.analysis.why.notices.templates import OBJECTS_MAX
 from core.analysis.why.policies import peer_of
@@ -11,10 +16,54 @@ from core.analysis.why.policy_rules import RuleAt
 from core.analysis.why.subjects import address_of
 from core.analysis.why.unknown_image import listeners_of
 from core.analysis.why.view import View
-from core.lib.kube.objects import Obj, key_of
+from core.kubernetes.kubelet.pod.assumed_ports import CHART_LABELS
+from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.pods import is_ready, workload_of
+from core.lib.kube.selectors import selector_text
+from core.lib.language import marked, tr
 from core.linux.network.objects import POLICIES, ListedObjects
-from core.linux.network.policy import FIELDS, INGRESS, admits, named_ports, port_ranges
+from core.linux.network.policy import FIELDS, INGRESS, admits, named_ports, port_ranges, selects_pod
+
+SELECTS_NO_POD = marked("The NetworkPolicy {name} selects no Pod, because none in its namespace matches {selector}")
+OTHER_NAMESPACE = marked("Pods in the namespace {namespaces} match, but a policy applies only in its own namespace")
+
+
+def unused_policies(view: View) -> Iterator[Notice]:
+    """Yield the policies whose selector matches neither a Pod nor a workload. An empty selector is always met."""
+    policies = view.objects.all(POLICIES)[:OBJECTS_MAX]
+    sources = [Field.of(POLICIES, policy).address for policy in policies]
+    for reference in references_of(view, Kind.POLICY_SELECTOR, sources=sources) if sources else ():
+        if reference.state == State.BROKEN:
+            policy = view.find(*reference.source.address)
+            if clause := _missed_pods(view, policy, reference):
+                yield _notice(NoticeKind.UNUSED_POLICY, policy, clause)
+
+
+def _missed_pods(view: View, policy: Obj, reference: Reference) -> Clause | None:
+    """A policy can precede its Pods in an empty namespace, and a chart can have one for a feature that is turned off."""
+    field = reference.source
+    text = tr(SELECTS_NO_POD, name=field.name, selector=reference.desired)
+    clause = holds(text, address_of(POLICIES, key_of(policy)), path_text(field.path))
+    if labels := meant_labels(view, policy):
+        found = selector_text({"matchLabels": labels})
+        clause = clause._replace(text=f"{clause.text} {tr('Found instead: {values}.', values=found)}")
+        advice = tr("Correct {field}.", field=path_text(field.path))
+        clause = with_field(view, clause, field, reference.desired, found, advice)
+        return with_correction(clause, field._replace(path=(*field.path, "matchLabels")), labels)
+    if not CHART_LABELS.isdisjoint(labels_of(policy)):
+        return None
+    if namespaces := _unprotected_namespaces(view, policy):
+        clause = clause._replace(text=f"{clause.text} {tr(OTHER_NAMESPACE, namespaces=short_list(namespaces))}.")
+        advice = tr("If the policy is meant for those Pods, create it in their namespace.")
+        return with_field(view, clause, field, reference.desired, "", advice)
+    advice = tr("Correct the selector or the labels of the Pods. If its Pods come later, you do not need to act.")
+    return with_reference(view, clause, reference, advice) if reference.found else None
+
+
+def _unprotected_namespaces(view: View, policy: Obj) -> list[str]:
+    """Return the namespaces in which a policy would select Pods, unless they have their own copy of it."""
+    namespaces = {key_of(pod).namespace for pod in view.objects.all("pods") if selects_pod(policy, pod)}
+    return sorted(each for each in namespaces if not view.objects.get(POLICIES, each, key_of(policy).name))
 
 
 def left_out_rules(view: View) -> Iterator[Notice]:

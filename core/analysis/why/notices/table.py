@@ -54,6 +54,7 @@ TABLE: dict[NoticeKind, Row] = {
     NoticeKind.MISSED_ROLE: access.missed_roles,
     NoticeKind.UNKNOWN_RESOURCE: access.unknown_resources,
     NoticeKind.CLUSTER_RESOURCE: access.cluster_resources,
+    NoticeKind.UNUSED_POLICY: policies.unused_policies,
     NoticeKind.LEFT_OUT_RULES: policies.left_out_rules,
     NoticeKind.SPLIT_SELECTORS: policies.split_selectors,
     NoticeKind.SERVICE_PORT: policies.service_ports,

@@ -133,6 +133,7 @@ QUIET = {
     "policies": [
         *(SHOP, TEAM, policy("deny", policyTypes=["Ingress", "Egress"])),
         policy(ingress=[{"from": [IN_TEAM, peer("client")], "ports": [{"port": 8080}, {"port": 80}]}]),
+        "k create deploy later --image=nginx --replicas=0",
         policy("later", "later", ingress=[{"from": [IN_TEAM | peer("later")]}]),
     ],
     "tolerations": [
