@@ -55,7 +55,7 @@ def clauses(
     message: str,
     sentence: str,
 ) -> Iterator[Clause]:
-    """Yield what a probe checks, its error, and the field that decides. `sentence` is `FAILING` or `KILLED`."""
+    """Yield what a probe checks, its error, and the field that decides. `sentence` is like `FAILING`."""
     probe = container.spec.get(f"{kind}Probe") or {}
     handler = next((each for each in prober.HANDLER_TYPES if each in probe), "exec")
     action, path = probe.get(handler, {}), (*container.path, f"{kind}Probe", handler)
@@ -63,6 +63,7 @@ def clauses(
     server_reason = next(iter(report.get("reason") or ()), "")
     status = re.search(r"statuscode: (\d+)", message)
     reason = f"HTTP {status[1]}" if status else next((tr(SHORT[part]) for part in SHORT if part in message), "")
+    has_started = not EXEC_WRAPPING.search(message)
     message = view.secrets.masked_output(pod.obj, EXEC_WRAPPING.sub("", message.rpartition("\n")[2]))
     if not view.shows_commands:
         message = QUOTED_ACTION.sub("…", message)
@@ -80,7 +81,7 @@ def clauses(
         yield _slow_command(view, pod, container, kind, failure)
     elif handler == "exec":
         command = _wrong_command(view, pod, container, kind, failure, wanted, reason)
-        is_about_file = _shares_file(container, action) and report.get("code") not in (126, 127)
+        is_about_file = has_started and _shares_file(container, action) and report.get("code") not in (126, 127)
         file = _checked_file(view, pod, container, reason, is_killed=sentence == KILLED) if is_about_file else None
         yield from _of_command(failure, command, finding, file)
     elif "HTTP response to HTTPS client" in message:

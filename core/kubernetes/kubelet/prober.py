@@ -38,6 +38,11 @@ class Check(NamedTuple):
         """Whether this run of the probe succeeded. A warning counts as a success."""
         return self.result in (SUCCESS, WARNING)
 
+    @property
+    def is_discarded(self) -> bool:
+        """Whether the check could not run, so that it counts toward no threshold."""
+        return not self.has_succeeded and self.result != FAILURE
+
 
 @dataclass(frozen=True, slots=True)
 class ProbeState:

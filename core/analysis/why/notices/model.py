@@ -12,6 +12,7 @@ class NoticeKind(StrEnum):
     PASSED_OVER_VOLUME = "passed-over-volume"
     UNMOUNTED_VOLUME = "unmounted-volume"
     UNRESOLVED_PROBE = "unresolved-probe"
+    UNSTARTED_PROBE = "unstarted-probe"
     UNMOUNTED_CLAIM_TEMPLATE = "unmounted-claim-template"
     REPLACED_CLAIM = "replaced-claim"
     DATA_BESIDE_VOLUME = "data-beside-volume"

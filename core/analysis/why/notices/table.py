@@ -19,6 +19,7 @@ from core.analysis.why.notices import (
     mounts,
     pages,
     policies,
+    probe_commands,
     probes,
     pull_secrets,
     routes,
@@ -40,6 +41,7 @@ TABLE: dict[NoticeKind, Row] = {
     NoticeKind.PASSED_OVER_VOLUME: volumes.passed_over_volumes,
     NoticeKind.UNMOUNTED_VOLUME: mounts.unmounted_volumes,
     NoticeKind.UNRESOLVED_PROBE: probes.unresolved_probes,
+    NoticeKind.UNSTARTED_PROBE: probe_commands.unstarted_probes,
     NoticeKind.UNMOUNTED_CLAIM_TEMPLATE: mounts.unmounted_claim_templates,
     NoticeKind.REPLACED_CLAIM: mounts.replaced_claims,
     NoticeKind.DATA_BESIDE_VOLUME: databases.data_beside_volumes,
@@ -64,7 +66,7 @@ TABLE: dict[NoticeKind, Row] = {
     NoticeKind.OVERRIDDEN_VARIABLE: variables.overridden_variables,
     NoticeKind.UNEXPANDED_VARIABLE: variables.unexpanded_variables,
 }
-"""A row reads only objects other than Events and Leases, because nothing else invalidates the cache."""
+"""A row reads only objects other than Events and Leases, and `failed_starts`. Nothing else invalidates the cache."""
 
 NOTICES_MAX = 50  # of each kind
 
@@ -110,7 +112,8 @@ def _cached_notices(view: View) -> tuple[Notice, ...]:
     results: Results = view.derived.setdefault(Result, {})
     stored = (view.unfiltered or view).objects
     if isinstance(stored, WatchCache) and not view.is_past:
-        results, version = _results.setdefault(stored, {}), object_versions(stored)
+        results = _results.setdefault(stored, {})
+        version = object_versions(stored), probe_commands.failed_starts(view.unfiltered or view)
     audience = Audience(language(), view.is_shared, view.secret_filter is not None)
     result = results.get(audience)
     if result is None or result.version != version:

@@ -29,17 +29,17 @@ def probes(sync: SyncContext | None) -> tuple[Strip, ...]:
 
 def _strip(name: str, looked: list[Check], period: float, now: float) -> Strip:
     marks = (
-        Piece(
-            at,
-            at + MARK,
-            "ok" if one.has_succeeded else "bad",
-            tr("succeeded {ago}", ago=ago(now - one.at))
-            if one.has_succeeded
-            else tr("failed {ago}", ago=ago(now - one.at)),
-        )
+        Piece(at, at + MARK, "ok" if one.has_succeeded else "bad", _result_text(one, now))
         for at, one in enumerate(looked, LOOKS_SHOWN - len(looked))
     )
     return strip(name, marks, 0.0, LOOKS_SHOWN)._replace(description=description(looked, period, now))
+
+
+def _result_text(check: Check, now: float) -> str:
+    when = ago(now - check.at)
+    if check.is_discarded:
+        return tr("could not run {ago}", ago=when)
+    return tr("succeeded {ago}", ago=when) if check.has_succeeded else tr("failed {ago}", ago=when)
 
 
 def description(looked: list[Check], period: float, now: float) -> str:
@@ -51,6 +51,13 @@ def description(looked: list[Check], period: float, now: float) -> str:
     if not failed:
         return trn(
             "{every}; the first check succeeded", "{every}; the last {count} checks succeeded", len(looked), every=every
+        )
+    if all(one.is_discarded for one in failed):
+        return tr(
+            "{every}; {failed} of the last {looks} checks could not run, so the kubelet ignored them",
+            every=every,
+            failed=len(failed),
+            looks=len(looked),
         )
     return tr(
         "{every}; {failed} of the last {looks} checks failed, most recently {ago}",
