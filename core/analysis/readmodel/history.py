@@ -3,7 +3,7 @@
 This includes versions that etcd has compacted. A caller that shows what an etcd client would see must filter them out.
 """
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from functools import cache, partial
 from typing import Any, Protocol
@@ -21,6 +21,7 @@ from core.models.prepared import prepared
 from core.simulator.engine.history.past import Forgotten
 
 ROOT = "/registry/"
+COLUMNS = "revision", "create_revision", "version", "actor", "time", "value"
 
 
 class Objects(Protocol):
@@ -71,15 +72,19 @@ class History:
     """
     versions      of a key by its path below /registry/, the newest first; all that are kept, or so many
     objects       all there were at a revision. Raises Forgotten
+    with_prefix   the newest versions of all keys whose paths start alike, between two revisions
     """
 
     versions: Callable[..., Sequence[Version]] = nothing
     objects: Callable[[int], Objects] = forgotten
+    with_prefix: Callable[[str, int, int, int], Sequence[Version]] = lambda prefix, first, last, most: ()
 
     @classmethod
     def of(cls, cluster: Cluster, server: ApiServer, now: float) -> History:
         """That of a real cluster, up to the revision of its row, which was `now`."""
-        return cls(partial(_versions, cluster, now), partial(_objects, cluster, server))
+        return cls(
+            partial(_versions, cluster, now), partial(_objects, cluster, server), partial(_with_prefix, cluster, now)
+        )
 
 
 NO_HISTORY = History()
@@ -88,15 +93,23 @@ NO_HISTORY = History()
 
 @cache
 def _query(most: int | None) -> Callable[[int, str, int], list[Any]]:
-    columns = ("revision", "create_revision", "version", "actor", "time", "value")
-    rows = Revision.objects.order_by("-revision").values_list(*columns)
+    rows = Revision.objects.order_by("-revision").values_list(*COLUMNS)
     return prepared(lambda pk, key, revision: rows.filter(cluster_id=pk, key=key, revision__lte=revision)[:most])
 
 
 def _versions(cluster: Cluster, now: float, path: str, most: int | None = None) -> Sequence[Version]:
+    return _as_versions(_query(most)(cluster.pk, ROOT + path, cluster.revision), now)
+
+
+def _with_prefix(cluster: Cluster, now: float, prefix: str, first: int, last: int, most: int) -> Sequence[Version]:
+    rows = Revision.objects.filter(cluster_id=cluster.pk, revision__range=(first, last), key__startswith=ROOT + prefix)
+    return _as_versions(rows.order_by("-revision").values_list(*COLUMNS)[:most], now)
+
+
+def _as_versions(rows: Iterable[Any], now: float) -> Sequence[Version]:
     return tuple(
         Version(revision or 0, created, version, actor, now - time, value)
-        for revision, created, version, actor, time, value in _query(most)(cluster.pk, ROOT + path, cluster.revision)
+        for revision, created, version, actor, time, value in rows
     )
 
 

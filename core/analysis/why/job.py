@@ -8,6 +8,7 @@ from core.analysis.why.admission import rejection
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, holds, waits
 from core.analysis.why.availability import NOT_RECONCILED, explained_by
 from core.analysis.why.containers import reported
+from core.analysis.why.deleted_pods import deleted_pods, last_failure
 from core.analysis.why.formatting import quoted
 from core.analysis.why.held_work import controller_unavailability, held_pod
 from core.analysis.why.mismatches import with_field
@@ -20,7 +21,7 @@ from core.kubernetes.controllers.batch.job.conditions import BACKOFF_EXCEEDED, d
 from core.kubernetes.controllers.batch.job.controller import MANAGED_BY
 from core.kubernetes.controllers.batch.job.jobpods import JobPods
 from core.kubernetes.kubelet.pod_workers import PodWorkers
-from core.lib.kube.objects import Obj, condition, is_true, key_of
+from core.lib.kube.objects import Obj, condition, is_deleting, is_true, key_of
 from core.lib.kube.pods import is_ready, node_of
 from core.lib.kube.times import LAST
 from core.lib.language import marked, tr, trc, trn
@@ -48,6 +49,8 @@ def why(view: View, job: Subject) -> Answer | None:
         return answer(NOT_STARTED, suspended, then=resumed, because=held_pod(view, job_pods.terminating, GapKind.STOP))
     if unavailability:
         return explained_by(unavailability, NOT_FINISHED, NOT_RECONCILED, *outdated_status(job, job_pods))
+    if is_true(job.obj, "FailureTarget") and not held_pod(view, job_pods.terminating, GapKind.STOP):
+        return failed_job(view, job, job_pods)
     return active_job(view, job, job_pods)
 
 
@@ -65,32 +68,67 @@ def outdated_status(job: Subject, job_pods: JobPods) -> Iterator[Clause]:
 
 
 def failed_job(view: View, job: Subject, job_pods: JobPods) -> Answer:
-    """Explain which limit ended a Job, and continue at its last failed Pod."""
-    failure = condition(job.obj, "Failed") or {}
-    text = quoted(failure.get("message") or failure.get("reason") or "Failed")
-    if failure.get("reason") == BACKOFF_EXCEEDED[0]:
-        limit = job.obj["spec"].get("backoffLimit", 6)
-        text = trn(
-            "{count} of its Pods failed, and its backoffLimit is {limit}",
-            "{count} of its Pods failed, and its backoffLimit is {limit}",
-            job_pods.failed,
+    """Explain which limit ended a Job. Continue at its last failed Pod, or else add what is known of its deleted Pods."""
+    failed = [pod for pod in job_pods.pods if job_pods.has_failed(pod) and not is_deleting(pod)]
+    deleted = [] if failed else deleted_pods(view, job)
+    reasons = last_failure(view, deleted)
+    failure = condition(job.obj, "Failed") or condition(job.obj, "FailureTarget") or {}
+    text = _limit_text(failure, job_pods, [each.obj for each in deleted])
+    clauses = [fails(text, job.address, f"status.conditions[{failure.get('type', 'Failed')}]")]
+    seconds = job.obj["spec"].get("activeDeadlineSeconds") if failure.get("reason") == "DeadlineExceeded" else None
+    if seconds:
+        clauses = [_missed_deadline(view, job, clauses[0], seconds, was_failing=bool(reasons))]
+    clauses += reasons
+    if not failed and not any(each.mismatch for each in reasons):
+        has_exited = any(container.last_end for pod in deleted for container in reported(pod.obj))
+        clauses += _commands(view, job, needs_log=has_exited or not seconds)
+    because = address_of("pods", key_of(failed[-1])) if failed else ""
+    return answer(FAILED, *clauses, then=ttl_deletion(view, job) if is_finished(job.obj) else (), because=because)
+
+
+def _limit_text(failure: Obj, job_pods: JobPods, deleted: list[Obj]) -> str:
+    """With restartPolicy OnFailure, the restarts of the active Pods also count toward backoffLimit."""
+    if failure.get("reason") != BACKOFF_EXCEEDED[0]:
+        return quoted(failure.get("message") or failure.get("reason") or "Failed")
+    limit, restarts = job_pods.spec.get("backoffLimit", 6), JobPods(job_pods.job, deleted).restarts()
+    if _restarts_in_place(job_pods.job) and (restarts >= max(limit, 1) or job_pods.failed <= limit):
+        return trn(
+            "Its containers were restarted {count} time, and its backoffLimit is {limit}",
+            "Its containers were restarted {count} times, and its backoffLimit is {limit}",
+            max(restarts, limit, 1),
             limit=limit,
         )
-    failed = [pod for pod in job_pods.pods if job_pods.has_failed(pod)]
-    because = address_of("pods", key_of(failed[-1])) if failed else ""
-    clauses = [fails(text, job.address, "status.conditions[Failed]")]
+    return trn(
+        "{count} of its Pods failed, and its backoffLimit is {limit}",
+        "{count} of its Pods failed, and its backoffLimit is {limit}",
+        job_pods.failed,
+        limit=limit,
+    )
+
+
+def _restarts_in_place(job: Obj) -> bool:
+    return bool(job["spec"]["template"]["spec"].get("restartPolicy") == "OnFailure")
+
+
+def _missed_deadline(view: View, job: Subject, failure: Clause, seconds: int, *, was_failing: bool) -> Clause:
+    """More time does not help a Pod that was failing."""
+    text = tr("It did not finish within its deadline of {seconds} s", seconds=seconds)
+    field = job.field_at("spec", "activeDeadlineSeconds")
+    late = fails(text, *failure.evidence, fields=[field])
+    advice = tr("Recreate the Job with a longer deadline, or with a command that ends sooner.")
+    return late if was_failing else with_field(view, late, field, str(seconds), "", advice)
+
+
+def _commands(view: View, job: Subject, *, needs_log: bool) -> list[Clause]:
+    """Return what the Job's containers run."""
     template = template_of(job.kind, job.obj)
-    containers = [] if failed else list(reported(template.pod))
-    clauses += (holds(each.command_sentence, job.address, "spec.template") for each in containers)
-    if failure.get("reason") == "DeadlineExceeded" and (seconds := job.obj["spec"].get("activeDeadlineSeconds")):
-        late = fails(tr("It did not finish within its deadline of {seconds} s", seconds=seconds), *clauses[0].evidence)
-        advice = tr("Recreate the Job with a longer deadline, or with a command that ends sooner.")
-        clauses[0] = with_field(view, late, job.field_at("spec", "activeDeadlineSeconds"), str(seconds), "", advice)
-    elif containers and template.pod["spec"].get("restartPolicy") == "OnFailure":
+    containers = list(reported(template.pod))
+    clauses = [holds(each.command_sentence, job.address, "spec.template") for each in containers]
+    if containers and needs_log and _restarts_in_place(job.obj):
         advice = tr("Check the command. To keep the failed Pods and their logs, set restartPolicy to Never.")
         last = containers[-1]
         clauses[-1] = with_field(view, clauses[-1], template.field(last.command_path), last.command, "", advice)
-    return answer(FAILED, *clauses, then=ttl_deletion(view, job), because=because)
+    return clauses
 
 
 def ttl_deletion(view: View, job: Subject) -> Iterator[Next]:

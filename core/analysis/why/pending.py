@@ -10,6 +10,7 @@ from core.analysis.why.availability import explained_by, panel_of, unavailabilit
 from core.analysis.why.formatting import ago, short_list
 from core.analysis.why.mismatches import broken_references, with_correction, with_field, with_reference
 from core.analysis.why.scheduler_reasons import TAINTED, explained
+from core.analysis.why.shared_sentences import NO_SUITABLE_NODE
 from core.analysis.why.similarity import is_typo
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import in_status
@@ -106,7 +107,7 @@ def unschedulable(view: View, pod: Subject) -> Answer:
             "The scheduler has not chosen a node for {object} yet: the Pod is waiting in the scheduling queue"
         )
         return answer(PENDING, waits(tr(text, object=pod.it), SCHEDULER))
-    text = tr("The scheduler found no suitable node: {message}", message=message.rstrip("."))
+    text = tr(NO_SUITABLE_NODE, message=message.rstrip("."))
     clauses = explained(view, pod) or [fails(text, pod.address, "status.conditions")]
     failures = (each.evidence for each in clauses if each.verdict == Verdict.FAILS)
     because = next((each.subject for each in failures if each.what == TAINTED), "")

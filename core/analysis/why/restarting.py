@@ -83,7 +83,7 @@ def explain(view: View, pod: Subject, container: ContainerReport) -> Answer:
     word = summary(pod.obj).word
     is_down = container.ended or container.waiting
     symptom = in_status(word) if is_down and word != RUNNING else RESTARTED
-    clauses = list(_exit_clauses(view, pod, container))
+    clauses = list(exit_clauses(view, pod, container))
     if not is_failing(view, pod.obj, container):
         clauses = [each._replace(verdict=Verdict.HOLDS) for each in clauses]
     elif container.exits_repeatedly and not is_finished(pod.obj):
@@ -126,8 +126,8 @@ def _always_restarts(pod: Obj, container: ContainerReport) -> bool:
     return policy == "Always" and not is_finished(pod) and container.spec in serving_containers(pod["spec"])
 
 
-def _exit_clauses(view: View, pod: Subject, container: ContainerReport) -> Iterator[Clause]:
-    """If the kubelet has stopped the container, its exit code and log only show the shutdown."""
+def exit_clauses(view: View, pod: Subject, container: ContainerReport) -> Iterator[Clause]:
+    """Explain a container's last exit. If the kubelet has stopped it, its exit code and log only show the shutdown."""
     record, code = last_record(view, pod, container), container.last_end.get("exitCode", 0)
     end = view.now - (view.age(container.last_end.get("finishedAt")) or 0.0)
     if container.last_end.get("reason") != OOM_KILLED and (killed := list(_killed(view, pod, container, record, end))):

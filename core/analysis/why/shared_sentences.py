@@ -12,3 +12,5 @@ REMOVE_CLAIM_REF = marked("If this claim may use the volume's data, remove the v
 FILE_OWNER = marked("{path} belongs to user {uid} and has mode {mode}")
 SET_VARIABLE = marked("Set {name} in the container's environment.")
 MOUNT_AT = marked("Mount the volume at {directory}.")
+RECREATE_VOLUME = marked("Recreate the volume with a node affinity that matches a node that the Pod can use.")
+NO_SUITABLE_NODE = marked("The scheduler found no suitable node: {message}")

@@ -23,6 +23,10 @@ def read_only_view(view: ClusterView) -> ClusterView:
     def versions(path: str, most: int | None = None) -> tuple[Version, ...]:
         return tuple(replace(each, value=stored(each.value)) for each in view.history.versions(path, most))
 
+    def with_prefix(prefix: str, first: int, last: int, most: int) -> tuple[Version, ...]:
+        found = view.history.with_prefix(prefix, first, last, most)
+        return tuple(replace(each, value=stored(each.value)) for each in found)
+
     def journal(*kinds: Any, most: int, **fields: Any) -> list[Past[Any]]:
         found = view.journal(*kinds, most=most, **fields)
         return [replace(past, event=rule.journal_event(past.event)) for past in found]
@@ -37,7 +41,7 @@ def read_only_view(view: ClusterView) -> ClusterView:
     return replace(
         view,
         objects=_FilteredObjects(view.objects, rule),
-        history=History(versions, lambda revision: _FilteredObjects(view.history.objects(revision), rule)),
+        history=History(versions, lambda revision: _FilteredObjects(view.history.objects(revision), rule), with_prefix),
         journal=journal,
         watching=watching,
         disk=lambda node: rule.disk(view.disk(node)),

@@ -3,7 +3,10 @@
 from dataclasses import replace
 from typing import Any
 
+import orjson
+
 from core.analysis.readmodel.cluster_view import ClusterView, Objects, Past
+from core.analysis.readmodel.history import Version
 from core.journal.events import CallTyped, Decided, FailuresCounted, RequestAnswered, RequestSampled
 from core.lib.kube.objects import Obj
 from core.web.dashboard.history.diffs import HIDDEN
@@ -16,7 +19,11 @@ def redacted_view(view: ClusterView) -> ClusterView:
     def journal(*kinds: Any, most: int, **fields: Any) -> list[Past[Any]]:
         return [replace(past, event=_event(past.event)) for past in view.journal(*kinds, most=most, **fields)]
 
-    return replace(view, objects=_RedactedObjects(view.objects), journal=journal, is_shared=True)
+    def with_prefix(prefix: str, first: int, last: int, most: int) -> list[Version]:
+        return [_version(each) for each in view.history.with_prefix(prefix, first, last, most)]
+
+    history = replace(view.history, with_prefix=with_prefix)
+    return replace(view, objects=_RedactedObjects(view.objects), journal=journal, history=history, is_shared=True)
 
 
 class _RedactedObjects:
@@ -32,6 +39,11 @@ class _RedactedObjects:
         if (resource, namespace) not in self._lists:
             self._lists[resource, namespace] = [_object(obj) for obj in self._objects.all(resource, namespace)]
         return list(self._lists[resource, namespace])
+
+
+def _version(version: Version) -> Version:
+    obj = version.obj
+    return replace(version, value=orjson.dumps(_object(obj)).decode()) if obj else version
 
 
 def _object(obj: Obj) -> Obj:
