@@ -5,14 +5,23 @@ import re
 from dataclasses import replace
 from itertools import pairwise
 
-from core.analysis.references.model import Field, Kind, Reference
+from core.analysis.references.inputs import LABELS, Inputs, workload_selector
+from core.analysis.references.model import Address, Field, Kind, Reference
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, waits
 from core.analysis.why.availability import explained_by
 from core.analysis.why.containers import reported
 from core.analysis.why.corrections.fields import value_at
 from core.analysis.why.formatting import ago, capitalized, quoted, short_list
 from core.analysis.why.held_work import controller_unavailability
-from core.analysis.why.mismatches import broken_references, with_advice, with_correction, with_field, with_reference
+from core.analysis.why.mismatches import (
+    broken_references,
+    editable_field,
+    field_text,
+    with_advice,
+    with_correction,
+    with_field,
+    with_reference,
+)
 from core.analysis.why.rollout import LOOPS
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import Symptom
@@ -23,15 +32,24 @@ from core.kubernetes.controllers.workloads.autoscaler.behavior import HELD_DOWN,
 from core.kubernetes.controllers.workloads.autoscaler.controller import AUTOSCALERS, PERIOD
 from core.lib.kube.apiservices import is_available
 from core.lib.kube.consumption import METRICS
-from core.lib.kube.objects import Key, Obj, condition, is_deleting, key_of
+from core.lib.kube.objects import Key, Obj, condition, controller_of, is_deleting, key_of
 from core.lib.kube.pods import serving_containers
 from core.lib.kube.resources import API_SERVICES, REGISTRY
+from core.lib.kube.selectors import selector_text
 from core.lib.language import marked, tr
 from core.lib.language.durations import span
 
 CPU_REQUEST = "100m"
 NO_REQUEST = marked(
     "A container of {pod} has no {resource} request, so the autoscaler cannot calculate its utilization"
+)
+FOREIGN_POD = marked(
+    "The selector {selector} of its target also matches the Pod {pod} of {owner}. "
+    "The autoscaler measures that Pod too, and finds no {request} there"
+)
+BARE_POD = marked(
+    "The selector {selector} of its target also matches the Pod {pod}, which belongs to no workload. "
+    "The autoscaler measures that Pod too, and finds no {request} there"
 )
 NOT_SCALING = Symptom(marked("Why is it not scaling?"), marked("{subject} is not scaling"))
 AT_MAXIMUM = Symptom(marked("Why is it not scaling up?"), marked("{subject} is not scaling up"))
@@ -140,7 +158,12 @@ def _failure(view: View, scaler: Subject, kind: str, found: Obj) -> Clause:
             return with_reference(view, fails(text, *shown, message=message), reference, advice)
         if needed == Kind.SCALE_TARGET:
             return _passed_over(view, reference, fails(reference.message.removesuffix("."), *shown, message=message))
-        if not (field := reference.found[0]).path:
+        inputs = Inputs(view, None, reads_nodes=False)
+        workload = inputs.address_of(scaler.obj["spec"]["scaleTargetRef"], scaler.key.namespace)
+        field = next((each for each in reference.found if _belongs_to(view, each, workload)), None)
+        if field is None:
+            return _overlap(view, workload, reference, fails(message, *shown, message=message))
+        if not field.path:
             text = tr("The metric names a container that {pod} does not have", pod=field.name)
             return with_field(view, fails(text, *shown), reference.source, "", "", tr("Correct the container's name."))
         clause = fails(tr(NO_REQUEST, pod=field.name, resource=field.path[-1]), *shown, fields=[reference.source])
@@ -159,6 +182,29 @@ def _failure(view: View, scaler: Subject, kind: str, found: Obj) -> Clause:
             )
             return with_field(view, failure, scaler.field_at("spec", "metrics", index), metric["type"], "", advice)
     return failure
+
+
+def _belongs_to(view: View, pod: Field, workload: Address) -> bool:
+    owner = controller_of(view.find(*pod.address)) or {}
+    is_child = (owner.get("kind"), owner.get("name")) == (REGISTRY[workload[0]].kind, workload[2])
+    return is_child or editable_field(view, pod).address == workload
+
+
+def _overlap(view: View, workload: Address, reference: Reference, failure: Clause) -> Clause:
+    """An autoscaler measures each Pod that the selector matches. A request would only hide that this one is foreign."""
+    pod, target = reference.found[0], view.find(*workload)
+    selector = selector_text(workload_selector(workload[0], target))
+    owner = editable_field(view, Field(*pod.address))._replace(path=())
+    name = field_text(view, owner)
+    sentence = BARE_POD if owner.address == pod.address else FOREIGN_POD
+    text = tr(sentence, selector=selector, pod=pod.name, owner=name, request=reference.desired)
+    failure = failure._replace(text=f"{text}.", fields=(reference.source, Field(*pod.address, LABELS)))
+    advice = tr(
+        "Change the labels of {owner}, or give the target a label that no other Pod has. "
+        "To change a selector, recreate the workload.",
+        owner=name,
+    )
+    return with_field(view, failure, Field(*workload, ("spec", "selector")), selector, name, advice)
 
 
 def _with_requests(view: View, clause: Clause, lacking: Field) -> Clause:

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from core.analysis.references.model import Field, Kind, Reference
+from core.analysis.references.table import references_of
 from core.analysis.why.answer import Answer, Clause, Next, Verdict, answer, fails, holds, waits
 from core.analysis.why.availability import explained_by, panel_of, unavailability_of
 from core.analysis.why.formatting import quoted
@@ -17,7 +18,7 @@ from core.analysis.why.mismatches import (
     with_field,
     with_reference,
 )
-from core.analysis.why.shared_sentences import REMOVE_CLAIM_REF
+from core.analysis.why.shared_sentences import RECREATE_VOLUME, REMOVE_CLAIM_REF
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.unset_class import unset_class_text, with_meant_class
@@ -27,7 +28,7 @@ from core.kubernetes.controllers.volumes.binding import LOST, PENDING
 from core.kubernetes.controllers.volumes.forcedetach import UNMOUNT_WAIT
 from core.lib.kube import addons
 from core.lib.kube.hostpaths import DIRECTORIES, refusal
-from core.lib.kube.objects import Obj, annotations_of, is_deleting, is_true, key_of
+from core.lib.kube.objects import Obj, annotations_of, is_deleting, is_true, key_of, labels_of
 from core.lib.kube.pods import is_finished, node_of, phase_of
 from core.lib.kube.storage import (
     ATTACHMENTS,
@@ -44,13 +45,19 @@ from core.lib.kube.storage import (
     is_bound,
     multi_node_modes,
 )
-from core.lib.kube.volumematching import is_reserved_for, nearest
+from core.lib.kube.volumematching import best_match, is_reserved_for, nearest
 from core.lib.language import marked, tr, trc
 from core.lib.language.durations import span
 
 UNBOUND = Symptom(marked("Why is it not bound?"), marked("{subject} is not bound"))
 VOLUME_LOST = Symptom(marked("Why is it Lost?"), marked("{subject} is Lost"))
 NOT_FREE = Symptom(marked("Why can the Pod not use it?"), marked("{subject} is not available to the Pod that needs it"))
+NO_NODE = marked(
+    "The PersistentVolume {name} matches the claim, but requires a node with {desired}, and there is no such node"
+)
+OTHER_NODE = marked(
+    "The PersistentVolume {name} matches the claim, but requires a node with {desired}, and the scheduler chose {node}"
+)
 CLOUD = "cloud-controller-manager"
 PHASE, CLASS = "status.phase", "spec.storageClassName"
 
@@ -89,7 +96,27 @@ def why(view: View, claim: Subject) -> Answer | None:
     )
     if broken and found.clauses[0].verdict == Verdict.FAILS:
         return replace(found, clauses=tuple(_with_volumes(view, claim, found.clauses[0], broken)))
+    if found.clauses[0].verdict == Verdict.FAILS:
+        return replace(found, clauses=(*found.clauses, *_unreachable_volume(view, claim)))
     return found
+
+
+def _unreachable_volume(view: View, claim: Subject) -> Iterator[Clause]:
+    """The scheduler leaves a claim to its provisioner if the matching volume's node affinity excludes the Pod's node."""
+    volumes = view.objects.all(VOLUMES)
+    node = view.objects.get("nodes", "", annotations_of(claim.obj).get(SELECTED_NODE, ""))
+    volume = best_match(volumes, claim.obj) if node else None
+    if not node or not volume or best_match(volumes, claim.obj, (key_of(node).name, labels_of(node))):
+        return
+    for reference in references_of(view, Kind.VOLUME_NODE, sources=[Field.of(VOLUMES, volume).address]):
+        field = reference.source
+        sentence = NO_NODE if reference.is_problem else OTHER_NODE
+        text = tr(sentence, name=field.name, desired=reference.desired, node=key_of(node).name)
+        clause = fails(text, address_of(VOLUMES, key_of(volume)), path_text(field.path))
+        if reference.is_problem:
+            yield with_reference(view, clause, reference, tr(RECREATE_VOLUME))
+        else:
+            yield with_field(view, clause, field, reference.desired, key_of(node).name, tr(RECREATE_VOLUME))
 
 
 def cannot_be_bound(view: View, claim: Obj) -> bool:

@@ -7,9 +7,11 @@ from core.analysis.references.inputs import Inputs, PodSource
 from core.analysis.references.model import Field, Reference
 from core.analysis.references.scheduling import reference_of
 from core.analysis.why.answer import Clause, Verdict, fails, holds, waits
+from core.analysis.why.corrections.fields import value_at
 from core.analysis.why.formatting import short_list
-from core.analysis.why.mismatches import ADD_LABEL, FOUND_MAX, replica_fields, with_field
+from core.analysis.why.mismatches import ADD_LABEL, FOUND_MAX, replica_fields, with_advice, with_field
 from core.analysis.why.node_capacity import blocked_rollout, insufficient_resource, lost_nodes
+from core.analysis.why.shared_sentences import RECREATE_VOLUME
 from core.analysis.why.subjects import Subject
 from core.analysis.why.tolerations import NearToleration, all_taints, near_toleration, with_toleration_corrected
 from core.analysis.why.view import View
@@ -22,6 +24,7 @@ from core.lib.kube.checks import Check
 from core.lib.kube.controlplane import ROLE_LABEL
 from core.lib.kube.grouping import group_by
 from core.lib.kube.objects import labels_of
+from core.lib.kube.selectors import matches
 from core.lib.kube.storage import CLASSES, VOLUMES
 from core.lib.language import marked, tr
 
@@ -45,7 +48,7 @@ TEXTS: dict[str, str] = {
 }
 ADVICE: dict[str, str] = {
     Rule.NODE_AFFINITY: ADD_LABEL,
-    Rule.VOLUME_NODE: marked("Recreate the volume with a node affinity that matches a node that the Pod can use."),
+    Rule.VOLUME_NODE: RECREATE_VOLUME,
     Rule.CLASS_TOPOLOGY: marked("Allow a topology that has nodes, or use another StorageClass."),
     Rule.TOPOLOGY_LABEL: ADD_LABEL,
     Rule.AFFINITY: marked("Correct the rule, or start those Pods. By default, only Pods in the same namespace count."),
@@ -55,6 +58,17 @@ ADVICE: dict[str, str] = {
     Rule.EXCLUSIVE_CLAIM: marked("Give each Pod its own claim, or run only one Pod."),
     Rule.SPREAD: marked("Add nodes to the emptiest domain, or relax maxSkew, minDomains or nodeTaintsPolicy."),
 }
+SPARE_NODES: dict[str, str] = {
+    Rule.AFFINITY: marked(
+        "No Pod with {desired} runs on {nodes}. Run more of those Pods and spread them over the nodes, "
+        "for example with an anti-affinity, or run fewer replicas of this one."
+    ),
+    Rule.NODE_AFFINITY: marked(
+        "Only the requirement {desired} keeps the Pod off {nodes}. "
+        "Label more nodes, relax that requirement, or run fewer replicas."
+    ),
+}
+"""Replaces the advice to add nodes if other nodes have room, but fail this rule. A new node would fail it too."""
 TAINTS = {
     taints.NOT_READY: marked("New Pods cannot be scheduled on {nodes}: not ready"),
     taints.UNREACHABLE: marked("New Pods cannot be scheduled on {nodes}: unreachable"),
@@ -96,11 +110,32 @@ def explained(view: View, pod: Subject) -> list[Clause]:
         elif rule == Rule.REQUEST and not outcome.passed:
             clauses += insufficient_resource(view, pod, diagnosis, outcome, reference)
         else:
-            clauses.append(_clause(view, pod, outcome, nodes, reference))
+            clause = _clause(view, pod, outcome, nodes, reference)
+            is_crowded = rule in (Rule.ANTI_AFFINITY, Rule.EXISTING_ANTI_AFFINITY) and not outcome.passed
+            advice = _spare_nodes_advice(pod, diagnosis, outcomes) if is_crowded else ""
+            clauses.append(with_advice(clause, advice) if advice else clause)
     lost, rollout = list(lost_nodes(view, info, diagnosis)), list(blocked_rollout(view, info, diagnosis))
     if lost or (rollout and Rule.REQUEST not in unmet):  # the Pod's rules are sound
         clauses = [each._replace(mismatch=each.mismatch and each.mismatch._replace(advice="")) for each in clauses]
     return [*lost, *rollout, *sorted(clauses, key=lambda each: each.verdict == Verdict.HOLDS)]
+
+
+def _spare_nodes_advice(pod: Subject, diagnosis: Diagnosis, outcomes: list[Outcome]) -> str:
+    """Name the nodes that only one other rule excludes. More Pods do not help an affinity to the Pod's own labels."""
+    narrowing = [
+        each for each in outcomes if each.check.rule in SPARE_NODES and 0 < len(each.passed) < len(each.checks)
+    ]
+    obstacles = diagnosis.only_obstacles(pod_info(pod.obj)) if narrowing else {}
+    for check in (each.check for each in narrowing):
+        nodes = [name for name, obstacle in obstacles.items() if obstacle[:3] == check[:3]]
+        if nodes and not _selects_itself(pod, check):
+            return tr(SPARE_NODES[check.rule], desired=check.desired, nodes=short_list(nodes))
+    return ""
+
+
+def _selects_itself(pod: Subject, check: Check) -> bool:
+    selector = value_at(pod.obj, (*check.path, "labelSelector")) if check.rule == Rule.AFFINITY else None
+    return selector is not None and matches(selector, labels_of(pod.obj))
 
 
 def _clause(view: View, pod: Subject, outcome: Outcome, nodes: list[str], reference: Reference | None) -> Clause:

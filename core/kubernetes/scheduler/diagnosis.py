@@ -16,6 +16,7 @@ from core.kubernetes.scheduler.podinfo import PodInfo, assigned_info, pod_info
 from core.kubernetes.scheduler.profile import Profile
 from core.lib.kube import unreadable
 from core.lib.kube.checks import Check, Path
+from core.lib.kube.grouping import group_by
 from core.lib.kube.objects import Obj, key_of, labels_of
 from core.lib.kube.pods import is_finished, node_of
 
@@ -84,6 +85,13 @@ class Diagnosis:
     def outcomes(self, pod: PodInfo) -> Iterator[Outcome]:
         """Yield the outcome of each rule. If no node passes one, the same nodes go on to the next."""
         yield from isolated(self.handle, pod, lambda: list(self._outcomes(pod)))
+
+    def only_obstacles(self, pod: PodInfo) -> dict[str, Check]:
+        """Return the nodes that fail exactly one check, each with that check."""
+        nodes = sorted(each.name for each in self.cache.order)
+        checks = isolated(self.handle, pod, lambda: list(self._checks(pod, nodes)))
+        unmet = group_by([(name, check) for name, check in checks if not check.is_met], lambda each: each[0])
+        return {name: failed[0][1] for name, failed in unmet.items() if len(failed) == 1}
 
     def _outcomes(self, pod: PodInfo) -> Iterator[Outcome]:
         nodes = [node_of(pod.pod)] if node_of(pod.pod) else sorted(each.name for each in self.cache.order)
