@@ -6,7 +6,7 @@ from typing import Any
 from django.core.management.base import OutputWrapper
 
 from core.analysis.incidents.fixes.client import find_fix, find_fix_for, incident_of
-from core.analysis.incidents.fixes.model import ObjectDiff, Progress, SearchResult
+from core.analysis.incidents.fixes.model import Fix, ObjectDiff, Progress, SearchResult
 from core.analysis.incidents.grouping import Incident
 from core.analysis.incidents.predictions.prediction_client import NoForecast
 from core.analysis.readmodel.cluster_view import ClusterView
@@ -64,21 +64,25 @@ class Searches:
 
 def fix_fields(result: SearchResult) -> dict[str, Any]:
     """Return the fields that `--fix` adds to an entry of the JSON output."""
-    fields = {"fix_search": {name: getattr(result, name) for name in ("reason", "still_failing", "tries", "gave_up")}}
-    if (fix := result.fix) is None:
-        return {"fix": None, **fields}
+    search = {name: getattr(result, name) for name in ("reason", "still_failing", "tries", "gave_up")}
+    step = result.first_step
+    search["first_step"] = {**_fields_of(step), "remaining": step.remaining} if step else None
+    return {"fix": _fields_of(result.fix) if result.fix else None, "fix_search": search}
+
+
+def _fields_of(fix: Fix) -> dict[str, Any]:
     changes = [
         {"title": title, "diff": [{"field": path, "old": old, "new": new} for path, old, new in rows]}
         for title, rows in fix.diff
     ]
     texts = {"commands": fix.commands, "changes": changes, "result": fix.result, "note": fix.note}
-    return {"fix": {**texts, "rollback": fix.is_rollback}, **fields}
+    return {**texts, "rollback": fix.is_rollback}
 
 
 def fix_lines(name: str, result: SearchResult) -> Iterator[str]:
     """Yield the diff, what happened on the copy and the commands, or why there is no fix."""
-    yield f"Fix for {name}"
-    if (fix := result.fix) is None:
+    yield f"First step for {name}" if result.first_step else f"Fix for {name}"
+    if (fix := result.fix or result.first_step) is None:
         yield f"  {result.reason}"
         yield from (f"  Still failing: {each}" for each in result.still_failing)
         return
@@ -90,8 +94,9 @@ def fix_lines(name: str, result: SearchResult) -> Iterator[str]:
             values = {sign: value or '""' for sign, value in (("-", old), ("+", new)) if value is not None}
             yield from (f"    {sign} {path}: {value}" for sign, value in values.items())
     yield f"  {fix.result}"
+    yield from (f"  Still failing: {each}" for each in fix.remaining)
     if fix.note:
         yield f"  {fix.note}"
     if fix.commands:
-        yield "  Your cluster has not changed. To apply the fix, run:"
+        yield f"  Your cluster has not changed. To apply {'this step' if fix.remaining else 'the fix'}, run:"
     yield from (f"    {command}" for command in fix.commands)

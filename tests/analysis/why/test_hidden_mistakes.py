@@ -155,6 +155,7 @@ def test_an_edit_is_not_blamed_for_the_next_mistake():
     )
     assert "continued" in result.reason
     assert result.still_failing == ("Service default/web: target port closed",)
+    assert [edit.resource for edit in result.first_step.edits] == ["persistentvolumeclaims"]
 
 
 def test_the_summary_names_the_field():

@@ -2,8 +2,8 @@
 
 `proposals/` corrects a mistake or applies a row of `remedies.py`, which resilience reports also use. `restores.py` rolls
 back users' changes. `operations.py` turns edits into API requests, and `kubectl.py` prints those. `verification.py`
-judges a copy, also by one of the `goals.py`, and `repeats/` repeats a typed call there. `search.py`
-chooses what to try, and `client.py` runs it in a job.
+judges a copy, also by one of the `goals.py`, and `repeats/` repeats a typed call there. `first_steps.py`
+recognizes a right edit that leaves another mistake. `search.py` chooses what to try, and `client.py` runs it in a job.
 
 Start with: `search.py`.
 """

@@ -3,6 +3,7 @@
 import json
 import re
 from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
 
 from core.analysis.incidents.changes import fields_of
 from core.analysis.incidents.fixes.calls import Call
@@ -66,6 +67,10 @@ RESULTS_BY_TOPIC = {
     },
 }
 """The sentences that replace those for an incident."""
+FIRST_STEP = marked(
+    "On a copy of the cluster, this change corrected one mistake, but another remains. "
+    "Apply the change, and then correct the rest."
+)
 UNREPEATABLE = marked("A copy cannot repeat the call that you typed, so that call has not been tested.")
 NOT_RECURRING = marked("The call that you typed did not fail on an unchanged copy, so that call has not been tested.")
 PARTIAL = marked(
@@ -151,6 +156,11 @@ def fix_of(edits: Sequence[Edit], operations: Sequence[Operation], outcome: str,
     elif any(each.verb == Verb.REPLACE for each in operations):
         note = tr("A replacement discards later changes. If you edit the object first, find a fix again.")
     return Fix(text, tuple(map(_diff, operations)), commands, note, tuple(edits), tuple(operations))
+
+
+def first_step_of(edits: Sequence[Edit], operations: Sequence[Operation], remaining: Sequence[str]) -> Fix:
+    """Return a try that has corrected one of several mistakes."""
+    return replace(fix_of(edits, operations, tr(FIRST_STEP), ()), remaining=tuple(remaining))
 
 
 def _loses_data(edit: Edit) -> bool:

@@ -76,6 +76,7 @@ class Fix:
     operations  the edits, and the replacement of Pods that they need
     commands    the operations as shell lines; if there are none, `note` explains why
     undo        the injected fault or the edit of a node's file to undo; such a fix has no operations
+    remaining   what still failed on the copy, if this is only a first step
     """
 
     result: str
@@ -86,6 +87,7 @@ class Fix:
     operations: tuple[Operation, ...] = field(default=(), repr=False)
     undo: Change | None = None
     is_rollback: bool = False
+    remaining: tuple[str, ...] = ()
 
 
 class Progress(NamedTuple):
@@ -97,10 +99,14 @@ class Progress(NamedTuple):
 
 
 class SearchResult(NamedTuple):
-    """A fix, or the `reason` why there is none, with the problems that the best try left."""
+    """A fix, or the `reason` why there is none, with the problems that the best try left.
+
+    Without a fix, `first_step` can have edits that have corrected one of several mistakes.
+    """
 
     fix: Fix | None
     reason: str = ""
     still_failing: tuple[str, ...] = ()
     tries: int = 0
     gave_up: bool = False
+    first_step: Fix | None = None

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable, Generator, Iterator, Sequence
 from dataclasses import replace
-from itertools import combinations
+from itertools import combinations, takewhile
 from time import process_time
 from typing import NamedTuple, TypeVar
 
@@ -16,6 +16,7 @@ from core.analysis.incidents.fixes.description import (
     UNREPEATABLE,
     callers_of,
     failure_text,
+    first_step_of,
     fix_of,
     incomplete_text,
     name_of,
@@ -24,6 +25,7 @@ from core.analysis.incidents.fixes.description import (
     success_text,
     untried_text,
 )
+from core.analysis.incidents.fixes.first_steps import failures_on, is_progress
 from core.analysis.incidents.fixes.goals import CallGoal, call_clauses
 from core.analysis.incidents.fixes.model import (
     SECONDS_MAX,
@@ -132,6 +134,7 @@ class _Search:
         self.verifier = self._verifier(None if inputs.topic == Topic.INCIDENT else self.call or inputs.goal)
         self.view = self.verifier.view
         self.attempts: list[Attempt] = []
+        self.proposed: list[Attempt] = []  # the latest series of proposals; each try adds an edit to the one before
         self.gave_up = False
 
     def run(self) -> Generator[Progress, None, SearchResult]:
@@ -156,7 +159,20 @@ class _Search:
             return SearchResult(None, untried_text(self.inputs.topic), tries=len(self.attempts))
         results = results or [Result(Outcome.CONTINUES)]
         best = unaided or min(results, key=lambda each: (each.outcome == Outcome.REFUSED, len(each.problems)))
-        return self._without_fix(best)
+        return self._without_fix(best)._replace(first_step=None if unaided else self._first_step())
+
+    def _first_step(self) -> Fix | None:
+        """Return the longest series of proposals in which each has corrected a mistake, and none has done harm."""
+        step = None
+        before = failures_on(self.verifier.unchanged_copy, self.verifier) if self.proposed else []
+        for attempt in takewhile(lambda each: each.result.outcome == Outcome.CONTINUES, self.proposed):
+            after = failures_on(attempt.copy, self.verifier)
+            if not is_progress(attempt.edits, before, after) or self.verifier.has_harmed(attempt.copy):
+                break
+            problems = [each.text for each in attempt.result.problems if each.name]
+            step = first_step_of(attempt.edits, attempt.operations, [*problems, *reasons_in(after)])
+            before = after
+        return step
 
     def _fails_only_when_typed(self) -> bool:
         """The incident then ends on any copy, so only the typed call can tell whether a change helps."""
@@ -185,7 +201,9 @@ class _Search:
         is_incomplete = failure is not None and not call.repeat.is_partial and outweighs_repair(view, failure)
         if is_incomplete or self.inputs.needs_goal:
             reason = incomplete_text(call.repeat, found.operations)
-            return SearchResult(None, reason, tuple(reasons), len(self.attempts), self.gave_up)
+            is_explained = bool(reasons) and not call.repeat.is_partial and not is_rollback
+            step = first_step_of(found.edits, found.operations, reasons) if is_explained else None
+            return SearchResult(None, reason, tuple(reasons), len(self.attempts), self.gave_up, step)
         return self._with_fix(found, failure_text(call.repeat, reasons), is_rollback=is_rollback)
 
     def _with_fix(self, found: Attempt, about_call: str, *, is_rollback: bool) -> SearchResult:
@@ -338,6 +356,7 @@ class _Search:
         accepts: Callable[[Edit], bool] = bool,
     ) -> Steps:
         """An edit can reveal the next mistake. Each try starts from the original state, with all edits so far."""
+        self.proposed = []
         for _ in range(limit):
             if not (proposal and accepts(proposal)):
                 break
@@ -352,6 +371,7 @@ class _Search:
             found = yield from self._try(edits, restarted)
             if found or not (attempt := self._attempt_with(edits, restarted)):
                 return found
+            self.proposed.append(attempt)
             subjects = self.inputs.subjects | {each.subject for each in attempt.result.problems}
             clauses = self.verifier.goal.clauses(attempt.copy) if self.verifier.goal else []
             proposal = propose_edit(view_of(attempt.copy), sorted(subjects), clauses)

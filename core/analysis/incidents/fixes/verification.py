@@ -138,9 +138,22 @@ class Verifier:
                 break
         return set(self._failed_calls) - missing
 
+    def has_harmed(self, copy: Runner) -> bool:
+        """Return whether a copy that has not recovered has lost something, or has a new problem beside the subjects'."""
+        view = view_of(copy)
+        added = {each.subject for each in detect(view) if each.warn_at < NEVER} - self.subjects
+        for sample in self._control(copy.now() - self.state.time) if added else ():
+            added -= sample.problems.keys()
+        return bool(added) or any(self._lost_objects(view))
+
+    @cached_property
+    def unchanged_copy(self) -> Runner:
+        """The copy with which all tries are compared."""
+        return Runner.restore(self.state)
+
     @cached_property
     def _control_run(self) -> Iterator[Sample]:
-        return self._samples(Runner.restore(self.state))
+        return self._samples(self.unchanged_copy)
 
     def _control(self, seconds: float) -> Iterator[Sample]:
         """All tries share one unchanged copy, which runs only as far as they ask."""

@@ -64,8 +64,9 @@ def find(request: HtmxHttpRequest, name: str) -> HttpResponse:
         incident = fixable_incident(view, request.POST.get("target", ""))
         mismatches = list(story_of(view, incident).mismatches)
         result = _result_of(find_fix(view, incident, is_connected))
-    context = {"cluster": view.cluster, "result": result, "fix": result.fix, "token": "", "undo": ""}
-    if (fix := result.fix) is None:
+    fix = result.fix or result.first_step
+    context = {"cluster": view.cluster, "result": result, "fix": fix, "token": "", "undo": ""}
+    if fix is None:
         context["mismatches"] = [mismatch_fields(view, each) for each in mismatches]
     elif fix.operations:
         context |= {"token": _token_of(view.cluster, fix), "script": "\n".join(fix.commands)}
@@ -108,7 +109,7 @@ def apply(request: HtmxHttpRequest, name: str) -> HttpResponse:
         apply_fix(fix, client.send)
     finally:
         shared().release(claim)
-    message = tr("You applied the fix. The cluster can take a moment to recover.")
+    message = tr("You applied the change. It can take a moment to have an effect.")
     return with_notification(HttpResponse(message), message)
 
 

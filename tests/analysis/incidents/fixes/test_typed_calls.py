@@ -267,6 +267,8 @@ def test_a_repair_that_leaves_your_request_unserved_is_no_fix():
     assert result.fix is None
     assert "a change of Service default/web ends the incident, but your call still fails" in result.reason
     assert "500" in " ".join(result.still_failing)
+    assert [each.title for each in result.first_step.diff] == [SERVICE]
+    assert result.first_step.remaining == result.still_failing
 
 
 def test_a_call_that_no_longer_fails_proves_nothing():
