@@ -7,17 +7,25 @@ pass every filter. The journal marks such a decision, so that the panels can say
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
+from typing import NamedTuple
 
-from core.kubernetes.scheduler.cache import Cache
-from core.lib.kube.objects import Obj, controller_of, is_deleting, key_of, labels_of
+from core.lib.kube.objects import Obj, controller_of, key_of, labels_of
 
-_placement: ContextVar[Mapping[str, Sequence[str]] | None] = ContextVar("placement", default=None)
+
+class _Placement(NamedTuple):
+    """By `placement_key`: the nodes, and the node that each Pod has taken, by the Pod's name and UID."""
+
+    nodes: Mapping[str, Sequence[str]]
+    taken: dict[str, dict[tuple[str, str], str]]
+
+
+_placement: ContextVar[_Placement | None] = ContextVar("placement", default=None)
 
 
 @contextmanager
 def placing(placement: Mapping[str, Sequence[str]]) -> Iterator[None]:
-    """Apply a placement in this block. It maps a `placement_key` to one node for each Pod."""
-    token = _placement.set(placement)
+    """Apply a placement in this block. It maps a `placement_key` to one node for each Pod, in the order of creation."""
+    token = _placement.set(_Placement(placement, {}) if placement else None)
     try:
         yield
     finally:
@@ -32,15 +40,23 @@ def placement_key(pod: Obj) -> str:
     return f"{namespace}/{name}"
 
 
-def placed_nodes(pod: Obj, cache: Cache) -> list[str]:
-    """Return the nodes of the Pod's placement that no other Pod of its owner has taken."""
-    placement = _placement.get()
-    if not placement:
+def placed_nodes(pod: Obj) -> list[str]:
+    """Return the nodes of the Pod's placement that no other Pod has taken, not even one that is deleted by now."""
+    if not (placement := _placement.get()):
         return []
-    key, owner = placement_key(pod), controller_of(pod)
-    nodes = list(placement.get(key, ()))
-    for other in cache.pods.values() if nodes else ():
-        is_sibling = controller_of(other.info.pod) == owner and placement_key(other.info.pod) == key
-        if is_sibling and other.node in nodes and not is_deleting(other.info.pod):
-            nodes.remove(other.node)
+    key = placement_key(pod)
+    nodes = list(placement.nodes.get(key, ()))
+    for other, node in placement.taken.get(key, {}).items():
+        if other != _identity(pod):
+            nodes.remove(node)
     return nodes
+
+
+def take_node(pod: Obj, node: str) -> None:
+    """Record that the Pod gets one of its `placed_nodes`."""
+    if placement := _placement.get():
+        placement.taken.setdefault(placement_key(pod), {})[_identity(pod)] = node
+
+
+def _identity(pod: Obj) -> tuple[str, str]:
+    return key_of(pod).name, pod["metadata"].get("uid", "")

@@ -16,7 +16,7 @@ from core.kubernetes.scheduler.cache import Cache
 from core.kubernetes.scheduler.framework import Code, CycleState, Filter, PostFilterResult, Status
 from core.kubernetes.scheduler.messages import ABSENT, NO_NODES, fit_error, histogram
 from core.kubernetes.scheduler.nodeinfo import NodeInfo
-from core.kubernetes.scheduler.placement import placed_nodes
+from core.kubernetes.scheduler.placement import placed_nodes, take_node
 from core.kubernetes.scheduler.podinfo import PodInfo
 from core.kubernetes.scheduler.profile import PluginScores, Profile
 
@@ -122,12 +122,14 @@ class Cycle:
         state, pod = decision.state, decision.pod
         filters = self.profile.filters_for(state)
         nominated = (pod.pod.get("status") or {}).get("nominatedNodeName")
-        for name in [nominated] if nominated else placed_nodes(pod.pod, self.cache):
+        for name in [nominated] if nominated else placed_nodes(pod.pod):
             nominee = self.cache.nodes.get(name)
             if nominee is None or nominee.node is None:
                 continue
             if self._run_filters(state, pod, nominee, filters) is None:
                 decision.is_placed = not nominated
+                if decision.is_placed:
+                    take_node(pod.pod, name)
                 return [nominee]  # others were evicted from it for this Pod, or a set-up places the Pod there
         if state.only is not None:
             nodes, start, wanted = [node for node in nodes if node.name in state.only], 0, len(nodes)

@@ -67,6 +67,14 @@ def test_a_placement_applies_only_in_its_block_and_is_recorded():
     assert [each.is_placed for each in (placed, rejected, ordinary)] == [True, None, None]
 
 
+def test_the_replacement_of_a_placed_pod_gets_the_next_node():
+    cluster = Cluster(3)
+    pods = [make_pod("web") for _ in range(2)]
+    pods[1].obj()["metadata"]["uid"] = "replacement"
+    with placing({"default/web": ["node-3", "node-2"]}):
+        assert [cluster.decide(pod).winner for pod in pods] == ["node-3", "node-2"]
+
+
 def test_pods_of_one_kind_fill_nodes_evenly():
     cluster = Cluster(4, siblings={"app": "web"})
     winners = [cluster.schedule(make_pod(f"p{n}").label("app", "web").asks(cpu="100m")) for n in range(40)]
