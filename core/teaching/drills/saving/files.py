@@ -40,7 +40,7 @@ class Draft:
     prevention: str
 
 
-class _Dumper(yaml.SafeDumper):
+class _Dumper(yaml.CSafeDumper):
     """Writes every string on one line, and in double quotes unless all YAML parsers read it as a string anyway."""
 
     def ignore_aliases(self, data: Any) -> bool:
