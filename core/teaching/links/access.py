@@ -6,6 +6,7 @@ from core.models import Cluster, DemoRun, ExamTask, LabRun
 from core.models.cluster_ownership import ownership_of
 from core.teaching.drills.results import is_drill
 from core.web.common import hooks
+from core.web.dashboard.portable_links import variant_fragment
 from core.web.dashboard.withholding import hides_answers
 
 
@@ -21,7 +22,7 @@ def exercise_fragment(cluster: Cluster) -> str:
     if not (run or demo) or is_assigned(cluster):
         return ""
     if run:
-        return f"drill={run.lab}&seed={cluster.seed}" if is_drill(run) else f"lab={run.lab}"
+        return variant_fragment(run.lab, cluster.seed) if is_drill(run) else f"lab={run.lab}"
     return f"demo={demo.script}&scene={_scene_of(demo)}" if demo else ""
 
 

@@ -14,6 +14,7 @@ from core.web.common.origins import absolute_url
 
 SESSION_KEY = "fragments"
 REMEMBERED_MAX = 20
+CHECK_MODULUS = 65521  # a prime, so that any change of one character changes the check
 
 
 def site_address() -> str:
@@ -23,7 +24,26 @@ def site_address() -> str:
 
 def link_address(request: HttpRequest, fragment: str) -> str:
     """Return the link with this fragment: to the site if there is one, and otherwise to this installation."""
-    return f"{site_address() or absolute_url(request, reverse('link'))}#{fragment}"
+    return f"{site_address() or absolute_url(request, reverse('link'))}#{with_check(fragment)}"
+
+
+def with_check(fragment: str) -> str:
+    """Add a check to a fragment with a seed or a scene, as `static/js/links/fragment.js` computes it.
+
+    A damaged name is unknown, but a damaged number is another number. The check comes first, so that a cut leaves it.
+    """
+    name, separator, number = fragment.partition("&")
+    if not separator:
+        return fragment
+    check = 0
+    for char in fragment:
+        check = (check * 256 + ord(char)) % CHECK_MODULUS
+    return f"{name}&check={check:x}&{number}"
+
+
+def variant_fragment(name: str, seed: int) -> str:
+    """Return the fragment that starts one variant of a drill."""
+    return f"drill={name}&seed={seed}"
 
 
 def remember_fragment(request: HttpRequest, cluster: Cluster, fragment: str) -> None:

@@ -16,6 +16,8 @@ const MANIFESTS_KIB = 32;
 const DATA_KIB = 32; // this and the next limit are also in core/teaching/links/fragments.py
 const TEXT_KIB = 256;
 const SLICE_BYTES = 256; // deflate expands by at most about 1,000 times, so a slice cannot exhaust the memory
+const CHECK_MODULUS = 65521; // also in core/web/dashboard/portable_links.py
+const CUT_CHECK = /&(?:c|ch|che|chec)?$/;
 const NAME = /^[\w-]+$/;
 const NUMBER = /^\d{1,18}$/;
 const NUMBER_FIELDS = { drill: 'seed', demo: 'scene' };
@@ -52,8 +54,17 @@ export async function parseFragment(fragment) {
   }
   const isNamed = kind === 'lab' || kind === 'drill' || kind === 'demo' || kind === 'start';
   if (!isNamed || !NAME.test(value)) throw malformed();
-  const number = kind === 'drill' || kind === 'demo' ? optionalField(fields, NUMBER_FIELDS[kind], NUMBER) : {};
+  const isNumbered = kind === 'drill' || kind === 'demo';
+  const number = isNumbered ? optionalField(fields, NUMBER_FIELDS[kind], NUMBER) : {};
+  if (isNumbered && !passesCheck(content, `${kind}=${value}&${new URLSearchParams(number)}`)) throw malformed();
   return { kind, name: value, path: '/link/exercise', form: { kind, name: value, ...number, ...view } };
+}
+
+/** @type {(content: string, checked: string) => boolean} A link that you write yourself needs no check. */
+function passesCheck(content, checked) {
+  const given = new URLSearchParams(content).get('check');
+  const check = [...checked].reduce((sum, char) => (sum * 256 + char.charCodeAt(0)) % CHECK_MODULUS, 0);
+  return given === null ? !CUT_CHECK.test(content) : given === check.toString(16);
 }
 
 /** @type {(path: string) => Link} A path such as `/../app/` leaves one root and names it again, so this tries two. */

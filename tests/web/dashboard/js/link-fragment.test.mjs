@@ -56,6 +56,22 @@ test('a truncated link keeps the start of its text', async () => {
   }
 });
 
+test('a link with one altered character never opens another text', async () => {
+  const data = packed('workers: 2\nscript: |\n  > kill node/worker-1\n');
+  for (let index = 0; index < data.length - 1; index += 1) {
+    const other = data[index] === 'A' ? 'B' : 'A';
+    await errorOf(`cluster=1.${data.slice(0, index)}${other}${data.slice(index + 1)}`);
+  }
+});
+
+test('a copied link to a variant is refused if it is cut after its name, or if its seed is altered', async () => {
+  const name = 'drill=service-unreachable';
+  const link = `${name}&check=1c7&seed=8494`;
+  assert.equal((await parseFragment(`${link}&view=text`)).form.seed, '8494');
+  for (let length = name.length + 1; length < link.length; length += 1) await errorOf(link.slice(0, length));
+  await errorOf(link.replace('8494', '8495'));
+});
+
 test('a newer link keeps its text', async () => {
   const error = await errorOf(`cluster=2.${packed(TEXT)}`);
   assert.match(error.message, /newer version/);
