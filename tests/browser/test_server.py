@@ -92,7 +92,7 @@ def test_a_link_resumes_its_exercise_and_a_bad_link_creates_nothing(open_tab):
     assert tab.post("/link/exercise", name="nothing") == "/"
     assert "no exercise or demo named “nothing”" in tab.get("/").decode()
     assert tab.post("/link/manifests", text="") == 400
-    for text in ("a: [", POD.replace("tea", "<i>tea")):
+    for text in ("a: [", "workers: 5000", POD.replace("tea", "<i>tea")):
         assert tab.post("/link/manifests", text=text) == f"/link/#{cluster_fragment(text)}"
         assert b"Cannot open the link" in (page := tab.get("/link/"))
         assert b"<i>tea" not in page
@@ -119,7 +119,7 @@ def test_a_copied_link_leads_to_the_site_and_opens_in_another_browser(open_tab):
     assert other.post("/link/cluster", text=text) == "/clusters/link/"
     assert other.evaluate("saves.Cluster.objects.get().components.get(target='scheduler').state") == "stopped"
     variant = other.get(other.post("/link/exercise", kind="drill", name="pod-stays-pending", seed=8494)).decode()
-    assert f'href="{SITE}/#drill=pod-stays-pending&amp;seed=8494"' in variant
+    assert f'href="{SITE}/#drill=pod-stays-pending&amp;check=181e&amp;seed=8494"' in variant
 
 
 def test_a_body_above_the_limit_of_its_route_is_refused_with_that_limit(open_tab):

@@ -25,6 +25,7 @@ from core.lib.language import noted
 from core.simulator.engine.creation.beginning import Beginning
 from core.simulator.engine.files import normalize_text
 from core.simulator.engine.lifecycle.shape import check_shape
+from core.teaching.links.limits import check_size, check_workers
 from core.teaching.parsing.problems import BadLab
 from core.teaching.scripts.script import Script, read_script
 from core.terminal.kubectl.manifest.documents import Document, InvalidManifest, decode_document, read, syntax_error
@@ -80,6 +81,7 @@ def parse_description(text: str) -> Description:
     _check_settings({name: value for name, value in given.items() if name != DISCARDED_SETTING}, positions)
     options = parse_options(given)
     values: dict[str, Any] = DEFAULTS | {"workers": options.default_workers()} | given
+    check_workers(values["workers"])
     check_shape(values["members"], values["workers"], values["profile"], values["seed"], values["layout"])
     has_manifests = not given or any(pieces(manifests))
     beginning = Beginning(
@@ -91,6 +93,7 @@ def parse_description(text: str) -> Description:
         options=options,
         without=tuple(values["without"]),
     )
+    check_size(beginning)
     script = _read_script(values["script"], positions.line_of("script") + 1)
     return Description(beginning, script, values["seed"], values["view"], values["placement"])
 

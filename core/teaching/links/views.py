@@ -15,7 +15,7 @@ from core.simulator.engine.creation.clusters import BadCluster
 from core.teaching.drills.starting import WouldOverwrite
 from core.teaching.links import exercises
 from core.teaching.links.description import VIEWS, parse_description
-from core.teaching.links.fragments import cluster_fragment, manifests_fragment
+from core.teaching.links.fragments import cluster_fragment
 from core.teaching.runs.start_lock import start_lock
 from core.teaching.topics.topics import DEMO
 from core.web.common.access.visitor import requester_for, visitor_of
@@ -58,7 +58,7 @@ def open_cluster(request: HttpRequest) -> HttpResponse:
     from core.teaching.links.setup import create_cluster  # it imports all of Why?, which would delay the start
 
     text = request.POST.get("text", "").replace("\r\n", "\n")
-    fragment = cluster_fragment(text) or manifests_fragment(text)
+    fragment = cluster_fragment(text)
     try:
         description = parse_description(text)
         cluster = create_cluster(description, requester_for(visitor_of(request)))

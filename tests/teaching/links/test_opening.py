@@ -7,6 +7,7 @@ import pytest
 from django.contrib.auth.models import User
 
 from core.lib.instance import environment
+from core.lib.kube.node_pools import API_VERSION
 from core.linux.kernel.inodes import FILE, Inode
 from core.models import Cluster, ClusterObject, DemoRun, Exam, HomeFile, LabRun
 from core.teaching.drills.drill_lab import DrillLab
@@ -24,6 +25,8 @@ kind: Pod
 metadata: {name: tea, namespace: shop}
 spec: {containers: [{name: web, image: 'nginx:1.27'}]}
 """
+POOL = f"apiVersion: {API_VERSION}\nkind: NodePool\nmetadata: {{name: big}}\nspec: {{replicas: 4000}}\n"
+DEPLOYMENT = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\nspec: {replicas: 100000}\n"
 SMALL = "members: 1\nworkers: 1\n"
 DRILL = "service-unreachable"
 
@@ -51,7 +54,9 @@ def test_the_link_to_a_variant_leads_to_the_site_and_opens_that_variant(client, 
     settings.PLAY_URL = "https://example.edu/k8s/play/"
     page = open_exercise(client, kind="drill", name=DRILL, seed=8494)
     assert portable_link(client, page) == f"drill={DRILL}&seed=8494"
-    assert f'href="https://example.edu/k8s/play/#drill={DRILL}&amp;seed=8494"' in client.get(page).text
+    assert f'href="https://example.edu/k8s/play/#drill={DRILL}&amp;check=1c7&amp;seed=8494"' in client.get(page).text
+    dialog = client.get(f"/clusters/{Cluster.objects.get().name}/exercise-link")
+    assert dialog.context["address"] == f"https://example.edu/k8s/play/#drill={DRILL}&check=1c7&seed=8494"
     assert open_exercise(client, kind="drill", name=DRILL, seed=7) != page
     assert open_exercise(client, kind="drill", name=DRILL, seed=8494) == page
     assert sorted(Cluster.objects.values_list("seed", flat=True)) == [7, 8494]
@@ -130,7 +135,11 @@ def test_a_script_runs_in_a_new_cluster_and_changes_nothing_else(client):
         ("members:\xa01\nworkers: 2", "line 1: this line has a no-break space"),
         ("```yaml\nworkers: 2\n```", "line 1: this line is a Markdown code fence"),
         (f"{SMALL}---\napiVersion: v1\nkind: Pod\nmetadata:\n\tname: tea", "line 7: this line is indented with a tab"),
-        ("workers: 100000", "a cluster must have"),
+        ("workers: -1", "a cluster must have"),
+        ("workers: 5000", "a link can have at most 200 workers, not 5000"),
+        ("autoscale: '300:5000'", "a link can have at most 200 workers, not 300"),
+        pytest.param(f"autoscale: '1:5000'\n---\n{POOL}", "at most 200 workers, not 4003", id="pool"),
+        pytest.param(DEPLOYMENT, "a link can ask for at most 2000 Pods, not 100000", id="replicas"),
         ("view: </textarea><b>", "unknown view"),
         ("without: [nothing]", "unknown add-on"),
         (f"{SMALL}color: red", "line 3: unknown setting 'color'; remove it"),
