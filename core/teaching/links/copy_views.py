@@ -9,7 +9,6 @@ from django.views.decorators.http import require_GET
 from core.analysis.readmodel.known_secrets import confidential_values
 from core.lib.language import tr, translate_noted
 from core.models import Cluster
-from core.simulator.engine.history.credentials import without_credentials
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobFailed
 from core.teaching.links import access
@@ -24,16 +23,17 @@ from core.web.dashboard.portable_links import link_address, site_address
 @require_GET
 def cluster_link(request: HttpRequest, name: str) -> HttpResponse:
     """Show the link to the cluster's objects and faults, with its text and what it omits. It takes a `view`."""
-    from core.teaching.links.setup import JOB  # these import all of Why?, which would delay the start
-    from core.teaching.links.trial import copy_of, state_for_copy
+    from core.teaching.links.original import read_original  # these import all of Why?, which would delay the start
+    from core.teaching.links.setup import JOB
+    from core.teaching.links.trial import copy_of
 
     cluster, view = cluster_named(name), request.GET.get("view", "")
     if refusal := access.copy_refusal(cluster):
         return _dialog(request, cluster, "", refusal=refusal)
     try:
         with jobs.using(JobClient(JOB, requester_for(visitor_of(request)))):
-            state = without_credentials(state_for_copy(cluster))
-            copy = jobs.call(copy_of, state, view if view in VIEWS else "", confidential_values(cluster.pk).values)
+            original = read_original(cluster)
+            copy = jobs.call(copy_of, original, view if view in VIEWS else "", confidential_values(cluster.pk).values)
     except JobFailed as error:
         refusal = tr("Cannot write a link: {reason}", reason=translate_noted(str(error)))
         return _dialog(request, cluster, "", refusal=refusal, offers_export=True)

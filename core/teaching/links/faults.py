@@ -1,18 +1,22 @@
-"""Writes the steps that inject a cluster's active faults again."""
+"""Writes the steps that inject a cluster's faults again: from the journal, and from their rows if it lacks them."""
 
 import re
 from collections.abc import Iterator
 
-from core.kubernetes.scheduler.placement import placement_key
-from core.lib.kube.manifests import manifest_of
-from core.lib.kube.objects import Obj, is_deleting, key_of, labels_of
-from core.lib.kube.pods import node_of
+from core.journal.effects import Key, key_of, started_by
+from core.journal.events import Intervened
+from core.journal.fault_verbs import KILLED, UNDO
+from core.lib.impairments.impairment import owner_of
+from core.lib.kube.controlplane import kind_of
 from core.models import DROP, NO_PREVOTE, TAKEN_OVER, Fault
 from core.teaching.drills.saving.capture import STOPS_API, fault_commands
+from core.teaching.links.history import FaultEvent, History
 from core.teaching.links.timeline import Step
 from core.teaching.scripts.virtual_cluster import VirtualCluster
 
 POD = re.compile(r"(?<= pod/)([^/\s]+/[^/\s]+)")
+EVENTS_MAX = 25  # each can need a wait and the look-up of a Pod
+LASTING_VERBS = ("terminate", "relist", "replicate")  # they start no fault, but change what follows
 COMMANDS = {
     TAKEN_OVER: "take-over {target}",
     DROP: "drop {target} {peer}",
@@ -22,30 +26,44 @@ COMMANDS = {
 """The faults that a drill does not have."""
 
 
-def fault_steps(cluster: VirtualCluster) -> Iterator[Step]:
-    """Yield a step for each fault that has a verb."""
-    faults = [(each.inject, each.since) for each in fault_commands(cluster)]
-    for fault in Fault.open(cluster.cluster.pk).filter(kind__in=COMMANDS):
-        faults.append((COMMANDS[fault.kind].format(target=fault.target, peer=fault.peer).strip(), fault.since))
-    pods = {str(key_of(pod)): pod for pod in cluster.all("pods") if not is_deleting(pod)}
-    for line, since in faults:
-        yield Step(since, tuple(_with_pod_names(line, pods)), stops_api=bool(STOPS_API.match(line)))
+def fault_steps(cluster: VirtualCluster, history: History) -> Iterator[Step]:
+    """Yield a step for each fault that has a verb. Of too many events, only those of the active faults remain."""
+    events = list(_repeatable(history.faults))
+    if len(events) > EVENTS_MAX:
+        events = _still_active(events)
+    for each in events:
+        command = f"{each.event.verb} {each.event.target} {each.event.peer}".strip()
+        yield Step(each.time, (command,), revision=each.revision + 0.5)
+    repeated = {key_of(effect) for each in events for effect in each.effects}
+    for line, since in _active_faults(cluster):
+        verb, target, argument, *_ = *line.split(" ", 2), ""
+        if not (effect := started_by(verb, target, argument)) or key_of(effect) not in repeated:
+            yield Step(since, (line,), stops_api=bool(STOPS_API.match(line)))
 
 
-def _with_pod_names(line: str, pods: dict[str, Obj]) -> Iterator[str]:
-    """A generated name differs in the new cluster, so a variable gets the name of the corresponding Pod."""
-    generated = [key for key in POD.findall(line) if key in pods and placement_key(pods[key]) != key]
-    for number, key in enumerate(generated, 1):
-        pod = pods[key]
-        namespace, labels = key_of(pod).namespace, labels_of(manifest_of({"apiVersion": "v1", "kind": "Pod", **pod}))
-        alike = sorted(name for name, each in pods.items() if _is_alike(each, pod, labels))
-        selector = ",".join(f"{name}={value}" for name, value in labels.items() if not name.endswith("revision-hash"))
-        query = f"-n {namespace} -l '{selector}' --field-selector spec.nodeName={node_of(pod)}"
-        yield f"pod{number}=$(kubectl get pods {query} -o jsonpath='{{.items[{alike.index(key)}].metadata.name}}')"
-        line = line.replace(f"pod/{key}", f"pod/{namespace}/$pod{number}")
-    yield line
+def _repeatable(events: list[FaultEvent]) -> Iterator[FaultEvent]:
+    """Chaos Mesh and node pools act by themselves. The end of a fault needs its start."""
+    started: set[Key] = set()
+    for each in events:
+        if each.event.by == Intervened.BY_POOL or any(owner_of(effect.target, effect.peer) for effect in each.effects):
+            continue
+        new = {key_of(effect) for effect in each.effects if effect.is_active and effect.kind in (*UNDO, KILLED)}
+        if new or each.event.verb in LASTING_VERBS or not started.isdisjoint(map(key_of, each.effects)):
+            started |= new
+            yield each
 
 
-def _is_alike(other: Obj, pod: Obj, labels: dict[str, str]) -> bool:
-    is_nearby = key_of(other).namespace == key_of(pod).namespace and node_of(other) == node_of(pod)
-    return is_nearby and labels.items() <= labels_of(other).items()
+def _still_active(events: list[FaultEvent]) -> list[FaultEvent]:
+    last = {key_of(effect): (number, effect) for number, each in enumerate(events) for effect in each.effects}
+    kept = {number for number, effect in last.values() if effect.is_active and effect.kind in UNDO}
+    return [events[number] for number in sorted(kept)]
+
+
+def _active_faults(cluster: VirtualCluster) -> Iterator[tuple[str, float]]:
+    rows = Fault.open(cluster.cluster.pk).filter(kind__in=COMMANDS)
+    roles = {fault.target for fault in rows if fault.kind == TAKEN_OVER}  # a role stops its processes itself
+    for each in fault_commands(cluster):
+        if kind_of(each.inject.removeprefix("kill ")) not in roles:
+            yield each.inject, each.since
+    for fault in rows:
+        yield COMMANDS[fault.kind].format(target=fault.target, peer=fault.peer).strip(), fault.since

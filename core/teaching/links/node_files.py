@@ -26,7 +26,7 @@ UNITS = {
 
 def net_edits(cluster: VirtualCluster) -> Iterator[tuple[str, FileEdit]]:
     """Yield each node with each of its changed files, from the first recorded version to the current one."""
-    for node in sorted(cluster.host.disks):
+    for node in sorted(cluster.cluster.components.filter(kind="node").values_list("node", flat=True)):
         by_path: dict[str, FileEdit] = {}
         for edit in edits_on(cluster.host.disks[node]).files:
             first = by_path.get(edit.path, edit)

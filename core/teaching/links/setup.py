@@ -10,6 +10,7 @@ from math import inf
 from core.journal.events import Continued
 from core.kubernetes.scheduler.placement import placing
 from core.lib.kube.errors import ApiError
+from core.lib.kube.grouping import group_by
 from core.lib.kube.objects import Obj
 from core.lib.language import noted
 from core.models import Cluster
@@ -113,11 +114,12 @@ def _create_objects(
     cluster: VirtualCluster, objects: tuple[Obj, ...], on_rejection: Callable[[Obj, ApiError], None]
 ) -> None:
     """Workloads come last, so that their Pods find what they refer to."""
-    requests = requests_for(objects)
-    for phase in sorted(set(map(_phase_of, objects))):
-        for obj, request in zip(objects, requests, strict=True):
-            for error in cluster.send([request]) if _phase_of(obj) == phase else ():
-                on_rejection(obj, error)
+    phases = group_by(zip(objects, requests_for(objects), strict=True), lambda pair: _phase_of(pair[0]))
+    for _, pairs in sorted(phases.items()):
+        responses = cluster.host.transport.execute([request for _, request in pairs])
+        for (obj, _), response in zip(pairs, responses, strict=True):
+            if isinstance(response, ApiError):
+                on_rejection(obj, response)
         cluster.run(POLL)
 
 

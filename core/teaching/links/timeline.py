@@ -14,16 +14,20 @@ LOSES_NODE = re.compile(r"(kill|pause|partition|terminate|one-way|loss) .*\b(nod
 
 
 class Step(NamedTuple):
-    """Commands that had their effect at the cluster time `since`."""
+    """Commands that had their effect at the cluster time `since`.
+
+    A step from the history has an exact time, and a `revision`, which orders the steps of a paused clock.
+    """
 
     since: float
     commands: tuple[str, ...]
     stops_api: bool = False
+    revision: float = 0
 
 
 def with_waits(steps: Iterable[Step], now: float) -> Iterator[str]:
     """Yield the commands, and a last wait. Those that can stop the API come after all others."""
-    ordered = sorted(steps, key=lambda step: (step.stops_api, step.since))
+    ordered = sorted(steps, key=lambda step: (step.stops_api, step.since, step.revision))
     ends = [*(step.since for step in ordered[1:]), now]
     longest, left, time = WAIT_MAX, TOTAL_MAX, 0.0
     for step, end in zip(ordered, ends, strict=False):
@@ -31,8 +35,8 @@ def with_waits(steps: Iterable[Step], now: float) -> Iterator[str]:
         if any(map(LOSES_NODE.match, step.commands)):
             longest = EVICTION_WAIT
         time = max(time, step.since)
-        seconds = min(round(end - time), longest, max(left, WAIT_MIN))
-        if step is ordered[-1]:
+        seconds = min(round(now - time) - round(now - end), longest, max(left, WAIT_MIN))
+        if step is ordered[-1] and not step.revision:
             seconds = max(seconds, WAIT_MIN)
         if seconds > 0:
             left -= seconds

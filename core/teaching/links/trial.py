@@ -1,4 +1,4 @@
-"""Writes a cluster's description, and opens it once to compare the problems of both clusters. It runs as a job.
+"""Writes a cluster's description, and opens it once to compare both clusters. It runs as a job.
 
 What the new cluster refuses is removed from the description, so that a copied link always opens.
 """
@@ -10,22 +10,21 @@ from math import ceil
 from core.analysis.incidents.detection import detect
 from core.analysis.incidents.problem import Problem
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.analysis.readmodel.failure_series import SERIES_SECONDS
-from core.journal.events import FailuresCounted, Intervened, RequestsCounted
 from core.kubernetes.scheduler.placement import placement_key
 from core.lib.confidential import Value
 from core.lib.kube.errors import ApiError
 from core.lib.kube.objects import Obj
 from core.lib.language import noted
-from core.models import Cluster, State
-from core.simulator.engine.lifecycle.checkpoint import Checkpoint, with_recent_events
+from core.models import State
 from core.simulator.engine.lifecycle.shape import BadCluster
-from core.simulator.jobs.runner import state_of
 from core.simulator.jobs.work import metered
 from core.teaching.expressions.cel_context import mark
+from core.teaching.links.comparison import Contents, contents_of, differences
 from core.teaching.links.description import parse_description
 from core.teaching.links.draft import Draft, draft_of
+from core.teaching.links.original import Original, StoppedCluster
 from core.teaching.links.setup import WORK_MAX, before_script
+from core.teaching.links.user_objects import UserObjects
 from core.teaching.scripts.actions import ActionContext
 from core.teaching.scripts.virtual_cluster import START, ScriptFailed, VirtualCluster
 
@@ -42,40 +41,47 @@ Problems = dict[tuple[str, str], Problem]
 
 @dataclass(frozen=True, slots=True)
 class Copy:
-    """A description. `missing` are the problems that it does not repeat, and `added` those that only it has."""
+    """A description. `missing` are the problems that it does not repeat, and `added` those that only it has.
+
+    `differences` are those of the objects and the undone work. Show them and `omitted` with `translate_noted`.
+    """
 
     text: str
     omitted: list[str]
     missing: list[str]
     added: list[str]
+    differences: list[str]
 
 
-def state_for_copy(cluster: Cluster, now: float | None = None) -> Checkpoint:
-    """Return the cluster's state, with the part of its journal that shows which requests and calls fail."""
-    kinds = (RequestsCounted.kind, FailuresCounted.kind, Intervened.kind)
-    return with_recent_events(state_of(cluster, now), kinds, SERIES_SECONDS)
-
-
-def copy_of(state: Checkpoint, view: str = "", values: Collection[Value] = ()) -> Copy:
-    """`values` are the confidential ones that `state` can lack, such as those of deleted Secrets. Raises ScriptFailed."""
+def copy_of(original: Original, view: str = "", values: Collection[Value] = ()) -> Copy:
+    """`values` are the confidential ones that the state can lack, such as deleted Secrets'. Raises ScriptFailed."""
+    state, history = original
     try:
-        with VirtualCluster.restore(state) as cluster:
-            draft, original = draft_of(cluster, view, values), _problems_of(cluster)
-        failing = {key for key, problem in original.items() if problem.warn_at <= state.time}
-        result, _ = metered(TRIAL_WORK, _try, draft, failing)
+        with StoppedCluster.restore(state) as cluster:
+            draft = draft_of(cluster, history, view, values)
+            objects, seen = UserObjects(cluster, history), _view_of(cluster)
+            problems, contents = _problems_of(seen), contents_of(cluster, seen, objects, draft.scope)
+        failing = {key for key, problem in problems.items() if problem.warn_at <= state.time}
+        result, _ = metered(TRIAL_WORK, _try, draft, failing, objects)
     except BadCluster as error:
         raise ScriptFailed(str(error)) from None
     if result is None:
         raise ScriptFailed(TOO_COSTLY)
-    missing = [problem.text for key, problem in original.items() if key in failing and key not in result]
-    added = [problem.text for key, problem in result.items() if key not in original]
-    return Copy(draft.as_text(), draft.omitted, missing, added)
+    link_problems, link_contents = result
+    missing = [problem.text for key, problem in problems.items() if key in failing and key not in link_problems]
+    added = [problem.text for key, problem in link_problems.items() if key not in problems]
+    return Copy(
+        draft.as_text(), draft.omitted, missing, added, differences(contents, link_contents, draft.placeholders)
+    )
 
 
-def _problems_of(cluster: VirtualCluster) -> Problems:
-    """Return the problems by their subject and fault. A workload stands for a Pod that has a generated name."""
+def _view_of(cluster: VirtualCluster) -> ClusterView:
     cluster.cluster.reread()
-    view = ClusterView.bare(cluster.cluster, cluster.now())  # `look` would read the journal up to another time
+    return ClusterView.bare(cluster.cluster, cluster.now())  # `look` would read the journal up to another time
+
+
+def _problems_of(view: ClusterView) -> Problems:
+    """Return the problems by their subject and fault. A workload stands for a Pod that has a generated name."""
     found: Problems = {}
     for problem in detect(view):
         kind, _, key = problem.subject.partition("/")
@@ -84,8 +90,8 @@ def _problems_of(cluster: VirtualCluster) -> Problems:
     return found
 
 
-def _try(draft: Draft, expected: set[tuple[str, str]]) -> Problems:
-    """Correct the draft, and return what fails in its cluster."""
+def _try(draft: Draft, expected: set[tuple[str, str]], objects: UserObjects) -> tuple[Problems, Contents]:
+    """Correct the draft, and return the problems and the contents of its cluster."""
     description = parse_description(draft.as_text())
 
     def remove(obj: Obj, error: ApiError) -> None:
@@ -103,11 +109,18 @@ def _try(draft: Draft, expected: set[tuple[str, str]]) -> Problems:
                 draft.omitted.append(NO_COMMAND.format(command=exchange.command[:SHOWN_MAX]))
             else:
                 draft.commands.append(exchange.command)
-        due = [each.warn_at for key, each in _problems_of(cluster).items() if key in expected]
+        cluster.save()
+        view = _view_of(cluster)
+        problems = _problems_of(view)
+        due = [each.warn_at for key, each in problems.items() if key in expected]
         if wait := max((ceil(time - cluster.now()) for time in due if 0 < time - cluster.now() < WAIT_MAX), default=0):
             cluster.run(wait)
+            cluster.save()
             draft.commands.append(f"run {wait}s")
-        return {key: each for key, each in _problems_of(cluster).items() if each.warn_at <= cluster.now()}
+            view = _view_of(cluster)
+            problems = _problems_of(view)
+        failing = {key: each for key, each in problems.items() if each.warn_at <= cluster.now()}
+        return failing, contents_of(cluster, view, objects, draft.scope)
 
 
 def _identity(obj: Obj) -> tuple[str, str, str]:

@@ -12,17 +12,15 @@ from core.analysis.incidents.grouping import incidents
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.instance.paths import ROOT
 from core.models import ChaosExperiment, Cluster, Exam, LabRun
-from core.simulator.engine.creation.beginning import Beginning
 from core.teaching.exercise_format.loading.registry import lab_named
 from core.teaching.links.description import parse_description
 from core.teaching.links.fragments import cluster_fragment
 from core.teaching.links.setup import set_up
 from core.teaching.links.timeline import Step, with_waits
-from core.teaching.links.trial import copy_of, state_for_copy
-from core.teaching.scripts.script import read_script
 from core.teaching.scripts.virtual_cluster import START, VirtualCluster
 from tests.support.soak import cases
 from tests.support.teaching.classroom.people import student_in
+from tests.support.teaching.links import cluster_after, link_of
 from tests.support.world import World
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -110,13 +108,6 @@ FILE_EDITS = """\
 """
 
 
-def cluster_after(script, seed=1, members=3, workers=3, layout="managed"):
-    cluster = VirtualCluster.create(Beginning(members, workers, "classroom", (), layout), seed, START)
-    cluster.run(15)
-    cluster.play(read_script("test", script))
-    return cluster
-
-
 def incidents_of(cluster):
     """Return the problems of each incident. Generated names, times and the stages of a back-off can differ."""
 
@@ -132,15 +123,14 @@ def incidents_of(cluster):
 def assert_same_incidents(original):
     with original:
         expected = incidents_of(original)
-        original.save()
-        copy = copy_of(state_for_copy(original.cluster, original.now()))
+        copy = link_of(original)
     assert expected
     assert cluster_fragment(copy.text)
     assert "hunter-2000" not in copy.text
     assert b64encode(b"hunter-2000").decode() not in copy.text
     with VirtualCluster.restore(set_up(parse_description(copy.text), START + 86_400)) as opened:
         assert incidents_of(opened) == expected, copy.text.partition("---")[0]
-    assert (copy.missing, copy.added) == ([], [])
+    assert (copy.missing, copy.added, copy.differences) == ([], [], [])
     return copy
 
 
@@ -182,7 +172,7 @@ def test_what_a_new_cluster_refuses_is_omitted_and_named():
     script = "> kubectl create namespace shop\n> run 5s\n> kubectl -n shop run root --image=nginx:lates\n> run 40s\n"
     script += "> kubectl label namespace shop pod-security.kubernetes.io/enforce=restricted"
     with cluster_after(script, members=1, workers=1) as original:
-        copy = copy_of(original.state())
+        copy = link_of(original)
     assert copy.omitted[0].startswith("Pod root, which a new cluster rejects")
     assert copy.missing[0].startswith("Pod shop/root")
     assert set_up(parse_description(copy.text), START)
