@@ -48,8 +48,9 @@ class Size(NamedTuple):
 class Quota:
     """Checks the puts of one transaction against the members' space quotas."""
 
-    def __init__(self, transaction: Transaction) -> None:
+    def __init__(self, transaction: Transaction, *, raises_alarm: bool = True) -> None:
         self._section = transaction
+        self._raises_alarm = raises_alarm
         self._sizes: dict[str, Size] | None = None
         self._written = 0
 
@@ -69,7 +70,7 @@ class Quota:
             for member in transaction.members
             if member.runs and (found := self._sizes[member.name]).total + self._written > found.quota
         ]
-        if full:
+        if full and self._raises_alarm:
             _raise_alarms(transaction, full)
         return not full
 

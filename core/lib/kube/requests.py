@@ -7,6 +7,7 @@ from enum import StrEnum
 from math import inf
 from typing import Any
 
+from core.lib.kube.dry_runs import DryRunSeries
 from core.lib.kube.resources import COMPONENT_STATUSES
 from core.lib.language import noted
 
@@ -132,6 +133,7 @@ class Request:
     duplicates  what was wrong with the body's text though it could be read: `duplicate field "spec.replicas"`
     field_order with duplicates, the paths of the body's fields in the order of its text
     command     the header Kubectl-Command, such as `kubectl run`
+    series      the dry runs whose writes it finds, and to which it adds its own
 
     `is_component` says that the simulator itself sends it. Such a request gets no warnings or managed fields, and can take
     a shorter path. Every entry point for clients sets it to False.
@@ -178,6 +180,7 @@ class Request:
     timeout: float = inf
     is_component: bool = True
     command: str = ""
+    series: DryRunSeries | None = field(default=None, compare=False, repr=False)
 
     def __post_init__(self) -> None:
         if self.user_agent:  # no component has one

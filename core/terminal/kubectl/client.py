@@ -15,6 +15,7 @@ from core.kubernetes.apiserver.clientclock import ClockReading
 from core.kubernetes.apiserver.http.directory import Directory, Entry
 from core.kubernetes.apiserver.http.resources import deprecation_warnings
 from core.lib.kube.customresources import CustomResource
+from core.lib.kube.dry_runs import DryRunSeries
 from core.lib.kube.errors import ApiError, NotAuthorized
 from core.lib.kube.objects import Obj
 from core.lib.kube.registry import Registry
@@ -59,6 +60,7 @@ class Client:
     is_exact: bool = False  # whether the command must print exactly what the real kubectl would
     owned_pods_only: bool = False  # whether `deploy/web` passes over the Pods that it selects but does not own
     agent: str = AGENT
+    series: DryRunSeries | None = None  # set by `previewing`
 
     @classmethod
     def of(cls, cluster: Cluster, login: str = "", *, is_insecure: bool = False) -> Client:
@@ -82,8 +84,14 @@ class Client:
     @property
     def registry(self) -> Registry:
         """The cluster's resources, including a definition that was just written."""
+        if self.series is not None and self.series.earlier.registry is not None:
+            return self.series.earlier.registry
         self.entry.server.cache.catch_up()
         return self.entry.server.cache.registry
+
+    def previewing(self) -> Client:
+        """Return a copy whose writes are dry runs, and whose later requests find what those would have stored."""
+        return replace(self, series=DryRunSeries())
 
     def with_current_clock(self) -> Client:
         """Return a copy that has read the cluster's clock again, for a command that keeps running."""
@@ -112,13 +120,18 @@ class Client:
         self.signed(request)
         batcher, client_clock = self.entry.batcher, self.entry.server.client_clock
         client_clock.convert_request(request, self.offset)
-        answer = batcher.read(request) if request.is_read else batcher.submit(request)
+        request.series = self.series
+        if self.series is not None and not request.is_read:
+            request.set_dry_run()
+        answer = batcher.read(request) if request.is_read and self.series is None else batcher.submit(request)
         if self.warnings is not None:
             row = self.entry.server.cache.registry.find(request.resource, request.version)
             deprecation = deprecation_warnings(row) if row and not isinstance(answer, NotAuthorized) else []
             self.warnings.extend(each for each in (*request.warnings, *deprecation) if each not in self.warnings)
         if isinstance(answer, ApiError):
             raise answer
+        if self.series is not None:
+            self.series.confirm()
         return client_clock.convert_response(request, answer, self.clock)
 
     def ask(

@@ -9,7 +9,7 @@ from core.lib.kube.requests import PatchType
 from core.lib.kube.wellknown import LAST_APPLIED
 from core.terminal.kubectl.examples import examples
 from core.terminal.kubectl.manifest import editing
-from core.terminal.kubectl.manifest.applying import LATER, apply
+from core.terminal.kubectl.manifest.applying import apply
 from core.terminal.kubectl.object_actions import change, place, scale
 from core.terminal.kubectl.target import Target
 from tests.support.web.dashboard.demo import working_world
@@ -75,7 +75,7 @@ def test_apply_removes_what_a_client_side_apply_set_and_the_manifest_lacks() -> 
     assert world.get("configmaps", "default", "settings")["data"] == {"a": "x", "c": "x"}
     assert (outcome.verdict, outcome.warnings) == ("configured", ())
     assert "  b: x" in [line.text for line in outcome.lines if line.sign == "-"]
-    assert "a dry run cannot show" in tried.warnings[0]
+    assert tried == outcome
     (again,) = apply(client, MAP.format(value="x"), is_try=True)
     assert (again.verdict, again.warnings) == ("unchanged", ())
 
@@ -103,11 +103,11 @@ def test_conflict_names_the_owner_until_it_is_taken_over() -> None:
     assert world.get("replicasets.apps", "default", "web")["spec"]["replicas"] == 3
 
 
-def test_dry_run_of_what_needs_an_earlier_document_says_so() -> None:
+def test_dry_run_finds_the_namespace_of_an_earlier_document() -> None:
     text = f"apiVersion: v1\nkind: Namespace\nmetadata:\n  name: shop\n---\n{MAP.format(value='x')}"
     client = client_of(World(workers=0))
-    _, refused = apply(client, text.replace("  name: settings", "  name: settings\n  namespace: shop"), is_try=True)
-    assert refused.warnings == (LATER,)
+    _, tried = apply(client, text.replace("  name: settings", "  name: settings\n  namespace: shop"), is_try=True)
+    assert (tried.verdict, tried.warnings) == ("created", ())
 
 
 def test_edited_object_is_saved_though_its_status_changed_meanwhile() -> None:

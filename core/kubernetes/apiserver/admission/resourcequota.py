@@ -74,7 +74,7 @@ class ResourceQuota(Plugin):
                     limited=",".join(f"{name}={hard[name]}" for name in over),
                 )
             )
-        if not attempt.is_dry_run:
+        if not attempt.is_dry_run or batch.is_scratch:
             new = clone(quota)
             after = {name: used[name] + taken.get(name, Decimal(0)) for name in sorted(hard)}
             new["status"] = {

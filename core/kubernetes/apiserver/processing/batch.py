@@ -3,11 +3,11 @@
 Each request sees the writes of the earlier requests in its batch. After the last request, all operations are proposed to
 etcd together, each with the revision that it expects its key to have. New resource versions are predicted, and
 `decisions.py` corrects the responses if etcd assigns others. A dry run stages nothing, so handlers need not check for
-it.
+it. Only a scratch batch, which is never proposed, stages a dry run like any other write.
 """
 
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from random import Random
 from typing import TypeVar, TypeVarTuple
 
@@ -27,6 +27,7 @@ from core.kubernetes.etcd import Op, Transaction
 from core.kubernetes.etcd.space import Quota
 from core.lib.apimachinery.customversions import convert, with_default_status
 from core.lib.kube.customresources import CustomResource
+from core.lib.kube.dry_runs import Unstored
 from core.lib.kube.errors import Forbidden, StoreFull
 from core.lib.kube.names import uid
 from core.lib.kube.objects import Key, Obj
@@ -68,6 +69,7 @@ class Batch:
     has_drawn: bool = False
     configuration: Configuration = DEFAULT
     write_filter: WriteFilter | None = None
+    is_scratch: bool = False
     _shared_random: Random | None = None  # seeding takes a while, and updates draw nothing
     _own_random: Random | None = None
     _undo: list[tuple[str, Key, bool, Obj | None]] = field(default_factory=list)
@@ -77,7 +79,7 @@ class Batch:
     _quota: Quota = field(init=False)
 
     def __post_init__(self) -> None:
-        self._quota = Quota(self.transaction)
+        self._quota = Quota(self.transaction, raises_alarm=not self.is_scratch)
         self.switched = tuple(sorted(self.transaction.cluster.admission.items()))
 
     @property
@@ -100,6 +102,12 @@ class Batch:
     def begin(self, trace: Trace) -> None:
         """Make the request of `trace` the current one, and reset the per-request state."""
         self.trace, self.work, self.has_drawn, self._own_random = trace, trace.request.work, False, None
+
+    def scratch(self, unstored: Unstored) -> Batch:
+        """Return a separate batch for the current request, in which the writes of earlier dry runs are staged."""
+        staged = {resource: dict(objects) for resource, objects in unstored.objects.items()}
+        empty = replace(self, is_scratch=True, ops=[], written=[], _undo=[], _definitions={})
+        return replace(empty, staged=staged, _registry=unstored.registry)
 
     def outside(self, function: Callable[[*Arguments], Result], *arguments: *Arguments) -> Result:
         """Return `function(*arguments)`, computed while the cluster is not locked. See `deferred.py`.
@@ -170,7 +178,7 @@ class Batch:
         Do not change `obj` afterward. Raises TooLarge, StoreFull, or Forbidden at the cluster's limit of Pods or
         objects.
         """
-        if request.is_dry_run:
+        if request.is_dry_run and not self.is_scratch:
             return obj
         if self.write_filter is not None:
             self.write_filter.check_write(row.name, obj, request)
@@ -215,7 +223,7 @@ class Batch:
 
     def remove(self, row: Resource, old: Obj, request: Request) -> None:
         """Stage the deletion of `old` from etcd, unless the request is a dry run."""
-        if request.is_dry_run:
+        if request.is_dry_run and not self.is_scratch:
             return
         meta = old["metadata"]
         self._propose(row, meta, None, int(meta["resourceVersion"]), request)

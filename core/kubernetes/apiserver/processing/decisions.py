@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from core.kubernetes.apiserver.processing import pipeline
 from core.kubernetes.apiserver.processing.batch import Batch
 from core.kubernetes.apiserver.processing.deferred import Deferred, Work
+from core.kubernetes.apiserver.processing.dry_run_series import decide_in_series
 from core.kubernetes.apiserver.processing.trace import Trace
 from core.kubernetes.apiserver.verbs import effectless
 from core.kubernetes.apiserver.verbs.writing import is_unversioned
@@ -72,7 +73,7 @@ def _decide(trace: Trace, batch: Batch, position: int) -> Decision:
         return Decision(request, trace, request.work.refusal, 0)
     answer: Obj | ApiError
     try:
-        answer = pipeline.decide(request, batch)
+        answer = decide_in_series(request, request.series, batch) if request.series else pipeline.decide(request, batch)
     except ApiError as error:
         batch.roll_back(staged)
         request.warnings = effectless.for_failed_request(request.warnings)

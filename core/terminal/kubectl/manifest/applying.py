@@ -3,17 +3,18 @@
 The API server merges each document into the stored object and tracks which manager owns each field. Changing a field
 that another manager owns is a conflict, which is reported with the owner; `force` takes ownership. As with kubectl, a
 rejected document does not prevent the others from being applied.
+
+A dry run sends the same requests through `Client.previewing`, so it needs no code of its own.
 """
 
 import re
-from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
+from core.lib.kube.dry_runs import NeedsController
 from core.lib.kube.errors import ApiError, NotFound
 from core.lib.kube.objects import Obj, revision_of
-from core.lib.kube.requests import CREATED, DRY_RUN, PatchType, Request
-from core.lib.kube.resources import resource
+from core.lib.kube.requests import CREATED, PatchType, Request
 from core.lib.language import marked, tr
 from core.terminal.kubectl.client import AGENT, Client, request_to
 from core.terminal.kubectl.manifest.documents import UNKNOWN_KIND, Document, LineError, read
@@ -26,16 +27,8 @@ STRICT = {"fieldValidation": "Strict"}
 OWNER = re.compile(r'conflict with "([^"]+)"(?: with subresource "([^"]+)")?')
 REFUSED, UNKNOWN = "refused", "not known"
 
-NOT_DEFINED_YET = marked(
-    "this object cannot be checked, because a dry run does not create its CustomResourceDefinition"
-)
-LATER = marked(
-    "this object cannot be checked, because a dry run does not create the namespace that is defined "
-    "earlier in the manifest"
-)
-HIDDEN_REMOVALS = marked(
-    "applying also removes any field that an earlier kubectl apply set and this manifest lacks, "
-    "which a dry run cannot show"
+NEEDS_ACCOUNT = marked(
+    "this Pod cannot be checked, because a controller creates the default ServiceAccount only after its namespace exists"
 )
 NOT_MIGRATED = marked("fields that an earlier kubectl apply set may remain until you apply again: {why}")
 
@@ -75,42 +68,29 @@ def apply(
     client: Client, text: str, *, is_try: bool = False, force: bool = False, home: str = "default"
 ) -> list[Outcome]:
     """In the order of the text; `home` is the namespace of what names none. Raises InvalidManifest."""
-    outcomes: list[Outcome] = []
-    for document in read(text, client.registry):
-        row = client.registry.find_by_kind(document.row.api_version, document.row.kind)
-        if row is None:
-            outcomes.append(not_served(document, is_try=is_try))
-            continue
-        try:
-            outcomes.append(applied(client, replace(document, row=row), is_try=is_try, force=force, home=home))
-        except ApiError as error:
-            refused = refusal(document, error)
-            if is_try and isinstance(error, NotFound) and error.details.get("kind") == "namespaces":
-                refused = later(refused, error.details["name"], outcomes)
-            outcomes.append(refused)
-    return outcomes
-
-
-def not_served(document: Document, *, is_try: bool) -> Outcome:
-    """Return the outcome for an object whose definition is in the same manifest, but not in the cluster."""
     if is_try:
-        return Outcome(document, UNKNOWN, warnings=(tr(NOT_DEFINED_YET),))
-    message = UNKNOWN_KIND.format(kind=document.row.kind, version=document.row.api_version)
-    return Outcome(document, REFUSED, faults=(LineError(document.spot.line_of("kind"), message),))
+        client = client.previewing()
+    return [outcome_of(client, document, force=force, home=home) for document in read(text, client.registry)]
 
 
-def later(refused: Outcome, namespace: str, before: Iterable[Outcome]) -> Outcome:
-    """What becomes of a document whose namespace is made by one before it is not refused: nobody can know it yet."""
-    is_made = any(one.target == Target(resource("namespaces"), "", namespace) for one in before)
-    return replace(refused, verdict=UNKNOWN, faults=(), warnings=(tr(LATER),)) if is_made else refused
+def outcome_of(client: Client, document: Document, *, force: bool, home: str) -> Outcome:
+    """Apply one document, whose CustomResourceDefinition may be an earlier one."""
+    row = client.registry.find_by_kind(document.row.api_version, document.row.kind)
+    if row is None:
+        message = UNKNOWN_KIND.format(kind=document.row.kind, version=document.row.api_version)
+        return Outcome(document, REFUSED, faults=(LineError(document.spot.line_of("kind"), message),))
+    try:
+        return applied(client, replace(document, row=row), force=force, home=home)
+    except NeedsController:
+        return Outcome(document, UNKNOWN, warnings=(tr(NEEDS_ACCOUNT),))
+    except ApiError as error:
+        return refusal(document, error)
 
 
-def applied(client: Client, document: Document, *, is_try: bool, force: bool, home: str) -> Outcome:
+def applied(client: Client, document: Document, *, force: bool, home: str) -> Outcome:
     """One object. Raises ApiError."""
     row, obj = document.row, document.obj
     request = request_for(document, home, force=force)
-    if is_try:
-        request.options |= DRY_RUN
     before = existing_object(client, request)
     after = client.send(request)
     if not row.is_stored:  # a review is answered, and that was all
@@ -118,9 +98,7 @@ def applied(client: Client, document: Document, *, is_try: bool, force: bool, ho
     warnings = list(request.warnings)
     if before and has_client_side_fields(after):
         try:
-            if is_try:
-                warnings.append(tr(HIDDEN_REMOVALS))
-            elif take_over_fields(client, Target.of(row, after), after, AGENT):
+            if take_over_fields(client, Target.of(row, after), after, AGENT):
                 after = client.send(request_for(document, home, force=force))  # removes what the manifest lacks
         except ApiError as error:
             warnings.append(tr(NOT_MIGRATED, why=error.message))
@@ -164,7 +142,7 @@ def verdict(request: Request, before: Obj | None, after: Obj) -> str:
 
 
 def is_changed(before: Obj, after: Obj) -> bool:
-    """Whether anything but who owns it differs: of a dry run the revision stays."""
+    """Whether anything but who owns it differs: two dry runs of one object can get the same revision."""
     return any(before.get(name) != after.get(name) for name in {*before, *after} - {"metadata"}) or any(
         before["metadata"].get(name) != after["metadata"].get(name) for name in ("labels", "annotations")
     )

@@ -19,7 +19,7 @@ def verdicts(world, text, **options):
 
 def test_the_editor_applies_a_definition_with_its_objects(world, client):
     assert client.post("/editor/check", {"text": MANIFEST}).json() == {"faults": []}
-    assert verdicts(world, MANIFEST, is_try=True) == ["created", "not known"]
+    assert verdicts(world, MANIFEST, is_try=True) == ["created", "created"]
     assert verdicts(world, MANIFEST) == ["created", "created"]
     base = f"/clusters/{world.cluster.name}/editor"
     assert client.post(f"{base}/check", {"text": manifest(widget())}).json() == {"faults": []}

@@ -50,8 +50,10 @@ def test_what_is_tried_first_changes_nothing(world: World) -> None:
 
 
 def test_what_a_dry_run_cannot_know_is_not_said_to_be_refused(world: World) -> None:
-    tried = applying.apply(client_of(world), SHOP + MAP.format("shop"), is_try=True)
-    assert words.applied(tried, is_try=True) == ("Dry run: 1 created, 1 not checked.", False)
+    pod = "---\napiVersion: v1\nkind: Pod\nmetadata: {name: a, namespace: shop}\n"
+    pod += "spec: {containers: [{name: a, image: nginx}]}\n"
+    tried = applying.apply(client_of(world), SHOP + MAP.format("shop") + pod, is_try=True)
+    assert words.applied(tried, is_try=True) == ("Dry run: 2 created, 1 not checked.", False)
     done = applying.apply(client_of(world), SHOP + MAP.format("shop"))
     assert words.applied(done, is_try=False) == ("2 created.", False)
     alone = applying.apply(client_of(world), MAP.format("nowhere"), is_try=True)
