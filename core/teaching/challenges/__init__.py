@@ -4,6 +4,7 @@
     simulation              the job that builds the first state, and runs the copy
     starting                puts a cluster at the start, runs its clock, and ends the challenge
     counts, progress        the failed requests of both clusters over time, and how far a run is
+    reasons                 what stopped each failed request
     deviations, result      what else the player changed, and where the difference came from
     chart, panel            what the page shows
     views, forms, urls      the pages

@@ -10,7 +10,10 @@ from core.teaching.challenges.catalog import Challenge
 
 @dataclass(frozen=True, slots=True)
 class Counts:
-    """`by_outcome` maps each `Outcome` to the requests of each second from the start."""
+    """`by_outcome` maps each `Outcome` to the requests of each second from the start.
+
+    The counts of the copy also have a series for each `Reason` (`reasons.py`).
+    """
 
     by_outcome: Mapping[str, list[int]]
 

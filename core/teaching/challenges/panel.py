@@ -13,6 +13,7 @@ from core.teaching.challenges.catalog import challenge_named
 from core.teaching.challenges.chart import chart_row
 from core.teaching.challenges.deviations import deviations_of, past_events
 from core.teaching.challenges.progress import Phase, Progress
+from core.teaching.challenges.reasons import read_failures, stored_failures
 from core.teaching.challenges.result import result_of
 from core.teaching.challenges.scenario import announcement
 from core.teaching.game_days.chart import clock
@@ -67,8 +68,9 @@ def team_context(team: TeamRoles | None) -> dict[str, Any]:
 
 def _result_context(run: ChallengeRun, progress: Progress) -> dict[str, Any]:
     deviations = deviations_of(run)
+    failures = read_failures(run.cluster_id, challenge_named(run.challenge), run.began, progress.player)
     return {
-        "result": result_of(progress.player, progress.kubernetes, deviations),
+        "result": result_of(failures, stored_failures(progress.kubernetes), deviations),
         "deviations": deviations,
         "helped": ", ".join(tr(ROLES[role][0]) for role in deviations.helped),
         "grace": round(GRACE),

@@ -1,28 +1,25 @@
 """Compares the failed requests of the two clusters, and says where the difference came from. Pure.
 
-A request fails in one of a few ways, and in a challenge each way has one cause. So the outcomes
-of the requests explain the difference, without a guess about what the player meant to do.
+The recorded reasons explain the difference, without a guess about what the player meant to do.
 """
 
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from core.journal.events import Outcome
 from core.lib.language import marked, tr
-from core.teaching.challenges.counts import Counts
 from core.teaching.challenges.deviations import Deviations
+from core.teaching.challenges.reasons import Failures, Reason
 
 TIE_SHARE = 0.05  # of the copy's failed requests
 TIE_SECONDS = 2
 
-NO_RESPONSE = (Outcome.TIMEOUT, Outcome.UNREACHABLE)
-REFUSED = (Outcome.REFUSED,)
-OVERLOAD = (Outcome.CLOSED,)
-LABELS: dict[tuple[Outcome, ...], str] = {
-    NO_RESPONSE: marked("Timed out: the Pod was not reachable"),
-    REFUSED: marked("Refused: no server was listening"),
-    OVERLOAD: marked("Reset: the Pod was overloaded"),
-    (Outcome.ERROR,): marked("HTTP error"),
+LABELS = {
+    Reason.NODE_DOWN: marked("Timed out: the Pod’s node was down"),
+    Reason.POD_GONE: marked("Unreachable: the Pod was deleted"),
+    Reason.NO_ENDPOINTS: marked("Refused: the Service had no ready endpoint"),
+    Reason.NOT_LISTENING: marked("Refused: no server was listening"),
+    Reason.OVERLOAD: marked("Reset: the Pod was overloaded"),
+    Reason.OTHER: marked("Failed for another reason"),
 }
 
 EARLIER = marked(
@@ -35,17 +32,22 @@ LATER = marked(
 )
 SMALLER_SHARE = marked("A smaller share of your ready endpoints was on the node that failed.")
 LARGER_SHARE = marked("A larger share of your ready endpoints was on the node that failed.")
+NO_SHARE = marked("None of your ready endpoints was on the node that failed.")
+DELETED_PODS = marked("You left deleted Pods in the EndpointSlice, so requests went to addresses that no Pod had.")
+NO_ENDPOINTS = marked("Your Service had no ready endpoint for a while, so it refused every request.")
 STALE_ENDPOINTS = marked(
-    "Your Service sent requests to Pods that had crashed, were starting or were gone, "
-    "or it had no ready endpoint. The EndpointSlice controller follows each change of a Pod at once."
+    "Your Service sent requests to Pods that had crashed or were starting. "
+    "The EndpointSlice controller follows each change of a Pod at once."
 )
 TOO_FEW_PODS = marked(
     "Too few Pods served the users. A new replica helps only after it is created, bound to a node "
     "and listed as an endpoint."
 )
-REASONS_FOR_MORE: dict[tuple[Outcome, ...], str] = {
-    REFUSED: STALE_ENDPOINTS,
-    OVERLOAD: TOO_FEW_PODS,
+REASONS_FOR_MORE = {
+    Reason.POD_GONE: DELETED_PODS,
+    Reason.NO_ENDPOINTS: NO_ENDPOINTS,
+    Reason.NOT_LISTENING: STALE_ENDPOINTS,
+    Reason.OVERLOAD: TOO_FEW_PODS,
 }
 OTHER_SCENARIO = marked(
     "Your cluster did not meet the same events as the copy, so the two counts are not comparable.",
@@ -53,7 +55,7 @@ OTHER_SCENARIO = marked(
 
 
 class Row(NamedTuple):
-    """The requests that failed in one way."""
+    """The requests that failed for one reason."""
 
     label: str
     player: int
@@ -69,20 +71,17 @@ class Result:
     reasons: list[str]
 
 
-def result_of(player: Counts, kubernetes: Counts, deviations: Deviations) -> Result:
+def result_of(player: Failures, kubernetes: Failures, deviations: Deviations) -> Result:
     """Return the result of a challenge that is over."""
-    rows = {
-        outcomes: Row(tr(label), sum(player.of(*outcomes)), sum(kubernetes.of(*outcomes)))
-        for outcomes, label in LABELS.items()
-    }
+    rows = {reason: Row(tr(label), sum(player[reason]), sum(kubernetes[reason])) for reason, label in LABELS.items()}
     shown = [row for row in rows.values() if row.player or row.kubernetes]
     if not deviations.is_same_scenario:
         return Result(tr("Time is up"), shown, [tr(OTHER_SCENARIO)])
-    tolerance = TIE_SHARE * sum(kubernetes.failed)
-    differences = {outcomes: row.player - row.kubernetes for outcomes, row in rows.items()}
+    tolerance = TIE_SHARE * sum(row.kubernetes for row in rows.values())
+    differences = {reason: row.player - row.kubernetes for reason, row in rows.items()}
     reasons = [
-        _reason(outcomes, difference, player, kubernetes)
-        for outcomes, difference in sorted(differences.items(), key=lambda pair: -abs(pair[1]))
+        _explanation(reason, difference, player[reason], kubernetes[reason])
+        for reason, difference in sorted(differences.items(), key=lambda pair: -abs(pair[1]))
         if abs(difference) > tolerance
     ]
     headline = _headline(sum(differences.values()), tolerance)
@@ -95,19 +94,16 @@ def _headline(difference: int, tolerance: float) -> str:
     return tr("You beat Kubernetes") if difference < 0 else tr("Kubernetes lost fewer requests")
 
 
-def _reason(
-    outcomes: tuple[Outcome, ...],
-    difference: int,
-    player: Counts,
-    kubernetes: Counts,
-) -> str:
-    if outcomes == NO_RESPONSE:
-        return _node_reason(difference, player, kubernetes)
-    return tr(REASONS_FOR_MORE[outcomes]) if difference > 0 and outcomes in REASONS_FOR_MORE else ""
+def _explanation(reason: Reason, difference: int, player: list[int], kubernetes: list[int]) -> str:
+    if reason is Reason.NODE_DOWN:
+        return _node_explanation(difference, player, kubernetes)
+    return tr(REASONS_FOR_MORE[reason]) if difference > 0 and reason in REASONS_FOR_MORE else ""
 
 
-def _node_reason(difference: int, player: Counts, kubernetes: Counts) -> str:
-    own, other = (sum(map(bool, counts.of(*NO_RESPONSE))) for counts in (player, kubernetes))
+def _node_explanation(difference: int, player: list[int], kubernetes: list[int]) -> str:
+    own, other = (sum(map(bool, seconds)) for seconds in (player, kubernetes))
+    if not own:
+        return tr(NO_SHARE)
     if difference < 0:
         is_earlier = own < other - TIE_SECONDS
         return tr(EARLIER, player=own, kubernetes=other) if is_earlier else tr(SMALLER_SHARE)

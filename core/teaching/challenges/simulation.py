@@ -10,6 +10,7 @@ from core.models import Cluster
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.teaching.challenges.catalog import Challenge
 from core.teaching.challenges.counts import Counts, read_counts
+from core.teaching.challenges.reasons import read_failures, with_failures
 from core.teaching.challenges.scenario import resolve
 from core.teaching.drills.setup import NODES_READY, create_objects
 from core.teaching.scripts.virtual_cluster import VirtualCluster
@@ -61,7 +62,9 @@ def simulate(challenge: Challenge, seed: int, now: float) -> Simulation:
 def _run_copy(challenge: Challenge, state: Checkpoint) -> tuple[Counts, dict[str, list[int]]]:
     with VirtualCluster.restore(state) as copy:
         copy.run(challenge.seconds)
-        return read_counts(copy.cluster.pk, challenge, state.time), _writes_of_loops(copy.cluster, state.time)
+        counts = read_counts(copy.cluster.pk, challenge, state.time)
+        failures = read_failures(copy.cluster.pk, challenge, state.time, counts)
+        return with_failures(counts, failures), _writes_of_loops(copy.cluster, state.time)
 
 
 def _writes_of_loops(cluster: Cluster, began: float) -> dict[str, list[int]]:

@@ -19,6 +19,7 @@ from core.teaching.challenges import starting
 from core.teaching.challenges.catalog import FOLDER
 from core.teaching.challenges.progress import Phase
 from core.teaching.challenges.scenario import events_of
+from core.terminal.kubectl.client import Client as ApiClient
 from tests.support.teaching.classroom.people import address_of
 from tests.support.teaching.labs.challenge_games import SEED, Game, shared_simulation
 from tools.site.play.program import UNUSED
@@ -99,7 +100,24 @@ def test_doing_nothing_ends_at_the_stop_with_both_counts(game):
     own, other = sum(progress.player.failed), sum(progress.kubernetes.failed)
     assert f"<td>{own}</td> <td>{other}</td>" in panel
     assert "waits 50 seconds" in panel
+    assert "Pods stayed ready endpoints for longer" in panel
+    assert "another reason" not in panel
+    assert f'href="{reverse("learn")}"' in panel
     assert not re.search("for you, at least|extra time|not comparable", panel)
+
+
+def test_a_deleted_pod_that_stays_an_endpoint_is_not_blamed_on_its_node(game):
+    (node,) = (event.target for event in events_of(game.row.experiment) if event.target.startswith("node/"))
+    pods = ClusterView.of(game.cluster).objects.all("pods", "default")
+    (pod,) = (each for each in pods if f"node/{each['spec']['nodeName']}" == node)
+    game.start()
+    ApiClient.of(game.cluster).ask("delete", "pods", "default", pod["metadata"]["name"])
+    game.run(180)
+    panel = game.panel()
+    assert "You left deleted Pods in the EndpointSlice" in panel
+    assert re.search(r"node was down</th> <td>0</td> <td>[1-9]", panel)
+    assert "None of your ready endpoints was on the node that failed" in panel
+    assert "stayed ready endpoints" not in panel
 
 
 def test_exploring_hands_everything_back_and_keeps_the_result(game):

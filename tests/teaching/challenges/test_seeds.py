@@ -13,6 +13,7 @@ from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.teaching.challenges.catalog import DEFAULT, challenge_named
 from core.teaching.challenges.counts import Counts, read_counts
 from core.teaching.challenges.deviations import Deviations
+from core.teaching.challenges.reasons import Failures, read_failures, stored_failures
 from core.teaching.challenges.result import result_of
 from core.teaching.challenges.scenario import events_of
 from core.teaching.challenges.simulation import simulate
@@ -51,6 +52,9 @@ class Person(Player):
                 self.decisions += 1
         self.world.run(end - self.world.now)
         return read_counts(self.world.cluster.pk, CHALLENGE, self.began)
+
+    def failures(self, counts: Counts) -> Failures:
+        return read_failures(self.world.cluster.pk, CHALLENGE, self.began, counts)
 
 
 @cache
@@ -91,7 +95,10 @@ def test_doing_nothing_is_clearly_worse_than_careful_play(seed):
     assert kubernetes / 3 < card < kubernetes
     for person in (advised, quick):
         assert 5 <= CHALLENGE.seconds / person.decisions <= 10
-    lost, _, won = (result_of(each, simulation.kubernetes, Deviations()) for each in counts)
+    lost, won = (
+        result_of(person.failures(each), stored_failures(simulation.kubernetes), Deviations())
+        for person, each in ((idle, counts[0]), (quick, counts[2]))
+    )
     assert "stayed ready endpoints for longer" in lost.reasons[0]
     assert "Too few Pods" in " ".join(lost.reasons)
     assert won.headline == "You beat Kubernetes"
