@@ -2,6 +2,7 @@
 
 import pytest
 
+from core.lib.kube.objects import owner_reference
 from core.simulator.faults import act
 from core.terminal.kubectl import object_actions
 from core.terminal.kubectl.target import Target
@@ -80,3 +81,18 @@ def test_a_claim_takes_its_volume_along_unless_that_is_kept(policy: str, said: s
     claim["metadata"]["uid"] = "claim"
     asked = delete(scene(claim, volume), "persistentvolumeclaims/default/data")
     assert asked.why.text.startswith(f"What else is deleted? {said}")
+
+
+def test_an_object_goes_with_the_last_of_its_owners() -> None:
+    world = World(workers=0)
+
+    def owned_by(name: str, *owners: dict) -> dict:
+        obj = config_map(name)
+        obj["metadata"]["ownerReferences"] = [owner_reference(each) | {"controller": False} for each in owners]
+        return world.create("configmaps", obj)
+
+    top, other = owned_by("top"), owned_by("other")
+    owned_by("shared", owned_by("left", top), owned_by("right", top))
+    owned_by("kept", top, other)
+    asked = deleted(world, "configmaps/default/top", 5)
+    assert {one.name for one in asked.rows["gone"]} == {"left", "right", "shared"}

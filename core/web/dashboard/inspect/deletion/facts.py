@@ -45,13 +45,15 @@ def owned(obj: Obj, among: Iterable[Found]) -> Iterator[Target]:
     by_owner = defaultdict(list)
     for target, each in among:
         owners = {reference["uid"] for reference in each["metadata"].get("ownerReferences") or ()}
-        if len(owners) == 1:
-            by_owner[owners.pop()].append((target, each))
+        for uid in owners:
+            by_owner[uid].append((target, each, owners))
     waiting = [obj["metadata"]["uid"]]
     for uid in waiting:
-        for target, each in by_owner.pop(uid, ()):
-            yield target
-            waiting.append(each["metadata"]["uid"])
+        for target, each, owners in by_owner.pop(uid, ()):
+            owners.remove(uid)
+            if not owners:
+                yield target
+                waiting.append(each["metadata"]["uid"])
 
 
 def nothing(view: ClusterView, obj: Obj) -> Iterable[Target]:
