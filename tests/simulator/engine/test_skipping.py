@@ -1,14 +1,18 @@
 """Skip ahead: the clock runs fast, and a worker sets it back."""
 
+from io import BytesIO
+
 import pytest
 
-from core.models import Cluster, JournalEntry
+from core.models import Cluster, JournalEntry, Revision
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.history import checkpoints, forks
+from core.simulator.engine.lifecycle import kubeconfigs
 from core.simulator.engine.loop import control
 from core.simulator.engine.loop.clock_changes import skip_to
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
+from tests.support.simulator.engine.workers import Workers
 from tests.support.wall_clock import wall_time_from
 from tests.support.world import World
 
@@ -85,3 +89,36 @@ def test_a_checkpoint_from_a_skip_restores_the_speed_that_you_chose(live):
     saved = checkpoints.keep(live.cluster, checkpoints.Why.TIME)
     forks.go_back(live.cluster, saved.pk)
     assert (live.cluster.speed, live.cluster.paused) == (0.25, False)
+
+
+@pytest.mark.parametrize("is_paused", [False, True])
+def test_a_copy_from_a_skip_has_the_clock_that_you_chose(live, is_paused):
+    if is_paused:
+        control.pause(live.cluster)
+    skip_to(live.cluster, live.start + 40)
+    live.run_new_worker(1)
+    copies = [forks.fork(live.cluster, "present"), forks.unpack(BytesIO(forks.pack(live.cluster)), "imported")]
+    live.run_new_worker(2)
+    copies.append(forks.fork(live.cluster, "past", at=live.start + 15))
+    assert [(each.speed, each.paused) for each in copies] == [(0.25, is_paused)] * 3
+
+
+def test_a_fork_of_a_time_with_a_fast_clock_runs_at_normal_speed(live):
+    control.set_speed(live.cluster, 10)
+    live.run_new_worker(1)
+    assert forks.fork(live.cluster, "past", at=live.start + 5).speed == 1
+
+
+def test_a_fork_that_is_slow_to_create_does_not_taint_a_node_again(monkeypatch):
+    workers = Workers(speed=60)
+    workers.run(0.1)
+    workers.act("kill", "node/worker-1")
+    workers.run(1.2, steps=12)
+    nodes, forked_at = workers.world.all("nodes"), workers.now(workers.row)
+    assert "NoExecute" in str(nodes)
+    monkeypatch.setattr(kubeconfigs, "keep_quietly", lambda _: workers.wall.advance(2))
+    fork = forks.fork(workers.row, "fork")
+    driver = Driver(Host(fork.pk, WallClock(), "worker"))
+    driver.drive()
+    assert not Revision.objects.filter(cluster=fork, resource="nodes", time__gt=forked_at).values_list("actor")
+    assert WallClock().now(fork) - forked_at <= 15

@@ -7,7 +7,6 @@ is a complete cluster file with recent history (`clusterfile`), so it does not d
 
 import io
 from collections.abc import Callable, Sequence
-from dataclasses import replace
 from itertools import pairwise
 from math import inf
 from typing import Protocol
@@ -24,7 +23,7 @@ from core.models.cluster import REPORT_EVERY
 from core.models.store import store
 from core.models.turns import turn
 from core.simulator.engine.history.clusterfile import Header, read, write
-from core.simulator.engine.history.skips import active_skip
+from core.simulator.engine.history.skips import active_skip, without_skip
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint, take
 from core.simulator.engine.lifecycle.upgrade_nodes import upgrade_nodes
 from core.simulator.faults import NothingToDo
@@ -168,10 +167,7 @@ def present(cluster: Cluster) -> Checkpoint:
     During a skip, it has the clock from before the skip, because the event that ends the skip can be older than `PAST`.
     """
     skip = active_skip(cluster)
-    checkpoint = take(cluster, past=PAST)
-    if skip is None:
-        return checkpoint
-    return replace(checkpoint, cluster=checkpoint.cluster.with_values(speed=skip.speed_after, paused=skip.paused_after))
+    return without_skip(take(cluster, past=PAST), skip)
 
 
 def opened(saved: SavedCheckpoint) -> Checkpoint:

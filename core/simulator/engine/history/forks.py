@@ -16,6 +16,7 @@ from core.journal.events import Continued
 from core.kubernetes.etcd import Group, Transaction
 from core.lib.language import noted
 from core.models import Cluster, SavedCheckpoint
+from core.models.cluster import CLOCK_FIELDS
 from core.models.cluster_ownership import ownership_of
 from core.models.secret_attempts import attempts_in, record_attempt
 from core.models.turns import turn
@@ -26,6 +27,7 @@ from core.simulator.engine.history.clusterfile import BadFile, Header, Source, e
 from core.simulator.engine.history.credentials import put_with_own_credentials, without_credentials
 from core.simulator.engine.history.past import Forgotten
 from core.simulator.engine.history.rewind import rewound
+from core.simulator.engine.history.skips import active_skip, without_skip
 from core.simulator.engine.lifecycle import kubeconfigs
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint, Restrict, put_back, take
 from core.simulator.engine.lifecycle.shape import TAKEN, BadCluster, check_name
@@ -51,7 +53,7 @@ def fork(cluster: Cluster, name: str, *, at: float | None = None, by: str = "") 
     """Create an independent copy of `cluster` as it is now, or as it was at the virtual time `at`. Raises BadCluster."""
     check_name(name)
     if at is None:
-        return begin(take(cluster), name, Continued("fork", cluster.name, by), cluster)
+        return begin(_present(cluster), name, Continued("fork", cluster.name, by), cluster)
     try:
         then = rewound(cluster, at)
     except Forgotten as error:
@@ -60,9 +62,14 @@ def fork(cluster: Cluster, name: str, *, at: float | None = None, by: str = "") 
     return begin(then.checkpoint, name, Continued("fork", cluster.name, by, disks), cluster)
 
 
+def _present(cluster: Cluster) -> Checkpoint:
+    skip = active_skip(Cluster.read(cluster.pk))
+    return without_skip(take(cluster), skip)
+
+
 def pack(cluster: Cluster) -> bytes:
     """The cluster as a file, with its whole history."""
-    return write(without_credentials(take(cluster)), Header(cluster.name))
+    return write(without_credentials(_present(cluster)), Header(cluster.name))
 
 
 def unpack(file: Source, name: str = "", *, by: str = "", restrict: Restrict | None = None) -> Cluster:
@@ -90,7 +97,7 @@ def begin(
     if origin is not None and restrict is None:
         restrict = partial(_restrict_like, origin=origin)
     try:
-        cluster = put_with_own_credentials(checkpoint, name, restrict)
+        cluster = put_with_own_credentials(checkpoint, name, partial(_finish_copy, restrict=restrict))
     except IntegrityError:
         if Cluster.objects.filter(name=name).exists():  # by somebody else, a moment ago
             raise BadCluster(TAKEN.format(name=name)) from None
@@ -99,6 +106,18 @@ def begin(
         record_attempt(cluster.pk, attempts_in(origin.pk).values)
     activate(cluster, how, origin)
     return cluster
+
+
+def _finish_copy(cluster: Cluster, restrict: Restrict | None) -> None:
+    """Start the clock once the rows are copied, and make it wait for a worker.
+
+    Otherwise, a fast clock passes the nodes' grace period before a kubelet can renew its Lease.
+    """
+    if restrict is not None:
+        restrict(cluster)
+    cluster.anchor(WallClock().wall(), now=cluster.clock_base)
+    cluster.limit_clock(cluster.clock_anchor)
+    cluster.save(update_fields=CLOCK_FIELDS)
 
 
 def activate(cluster: Cluster, how: Continued, origin: Cluster | None = None) -> None:

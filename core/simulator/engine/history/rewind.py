@@ -35,6 +35,7 @@ from core.models import (
 )
 from core.simulator.engine.history.checkpoints import opened
 from core.simulator.engine.history.past import Then, cluster_then, faults_then, last_entry, position_at, rows_then
+from core.simulator.engine.history.skips import active_skip
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint, Table, take
 from core.simulator.faults.controllers import EDITS, loop_of
 
@@ -151,10 +152,12 @@ def faults_of(table: Table, time: float) -> Iterable[dict[str, Any]]:
 
 
 def own_then(own: Table, cluster: Cluster, then: Then) -> Table:
-    """The cluster's own row. It goes on at the pace it had."""
+    """Return the cluster's own row. Its clock is no faster than normal, so that a fork does not run away."""
     was = cluster_then(cluster, then)
+    if skip := active_skip(was, until=then.seq):
+        was.speed, was.paused = skip.speed_after, skip.paused_after
     numbers = {name: min(getattr(was, name), then.revision) for name in ("compacted", "forgotten")}
-    clock = {"speed": was.speed, "paused": was.paused}
+    clock = {"speed": min(was.speed, 1.0), "paused": was.paused}
     settings = {name: orjson.dumps(getattr(was, name)).decode() for name in ("admission", "etcd")}
     return own.with_values(revision=then.revision, journal_seq=then.seq, **settings, **numbers, **clock)
 
