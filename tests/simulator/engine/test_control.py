@@ -5,7 +5,9 @@ import re
 import pytest
 
 from core.lib.kube.objects import is_true
-from core.models import Cluster, JournalEntry
+from core.lib.kube.requests import PatchType
+from core.lib.kube.resources import LEASES
+from core.models import Cluster, JournalEntry, Revision
 from core.simulator.engine.clock import WallClock
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.loop import control
@@ -75,7 +77,7 @@ def test_what_a_step_did_is_told_with_that_step(cluster):
     Cluster.objects.filter(pk=world.cluster.pk).update(watched_until=1e12)
     world.create("deployments.apps", deployment(2))
     notes = []
-    for _ in range(40):
+    for _ in range(6):
         before = Cluster.read(world.cluster.pk).journal_seq
         said = control.step(world.cluster)
         told = JournalEntry.objects.filter(cluster=world.cluster, kind="reconcile", seq__gt=before)
@@ -85,7 +87,7 @@ def test_what_a_step_did_is_told_with_that_step(cluster):
 
 def test_stepping_moves_the_clock_to_the_next_timer(cluster):
     before = cluster.clock_base
-    for _ in range(40):
+    for _ in range(3):
         control.step(cluster)
     assert cluster.clock_base > before
     assert cluster.paused
@@ -134,9 +136,43 @@ def test_leases_are_renewed_on_time_by_whoever_takes_over():
     world = World("renewed", workers=2)
     world.run(64)
     rest(world)
-    told = [control.step(world.cluster) for _ in range(2)]
-    assert all("update leases.coordination.k8s.io" in each for each in told)
-    assert world.cluster.clock_base == pytest.approx(START + 70, abs=0.1)
+    told = control.step(world.cluster)
+    renewals = Revision.objects.filter(cluster=world.cluster, resource=LEASES, time__gt=START + 64)
+    times = {round(time - START, 1) for time in renewals.values_list("time", flat=True)}
+    assert times == {70, 80, 90, 100, 110, 120, 130}
+    assert "update leases.coordination.k8s.io" in told  # nothing else has happened for a minute
+
+
+def test_a_step_skips_the_renewals_that_are_due_with_a_change():
+    world = World("due", workers=3)
+    world.run(69.5)
+    world.clock.time += 0.5
+    rest(world)
+    steps = steps_of(world, 6)
+    assert steps[0]["did"].startswith("The deployment controller created ReplicaSet")
+    assert not [step for step in steps if "Lease" in step["did"] + step["then"]]
+    for first, last in (step["revisions"] for step in steps):
+        assert not Revision.objects.filter(cluster=world.cluster, revision__range=(first, last), resource=LEASES)
+
+
+def test_one_step_reaches_the_end_of_a_grace_period():
+    world = World("silent", workers=2)
+    world.run(64)
+    act(world.cluster, "kill", "kubelet/worker-1", by="test", now=world.clock.now)
+    world.run(1)
+    rest(world)
+    assert control.step(world.cluster).startswith("node: update nodes/status worker-1")
+
+
+def test_a_step_shows_a_lease_that_changes_its_holder():
+    world = World("elected", workers=0)
+    world.run(64)
+    stolen = {"spec": {"holderIdentity": "another"}}
+    world.api("patch", LEASES, "kube-system", "kube-scheduler", stolen, patch_type=PatchType.MERGE)
+    rest(world)
+    assert "kube-system/kube-scheduler" in control.step(world.cluster)
+    assert world.get(LEASES, "kube-system", "kube-scheduler")["spec"]["leaseTransitions"] == 1
+    assert world.cluster.clock_base < START + 110
 
 
 def test_a_restarted_controller_manager_registers_the_nodes_anew():

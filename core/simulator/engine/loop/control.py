@@ -15,6 +15,7 @@ from core.simulator.engine.loop.clock_changes import changing_clock, is_at_stop
 from core.simulator.engine.loop.drive import Driven, Driver
 from core.simulator.engine.loop.fence import Fenced
 from core.simulator.engine.loop.host import Host
+from core.simulator.engine.loop.renewals import drive_step
 from core.simulator.engine.notes import Notes
 
 CLAIMS = 5  # attempts of a step to claim the cluster from a worker that is finishing its slice
@@ -53,13 +54,13 @@ def set_speed(cluster: Cluster, speed: float, *, by: str = "") -> None:
 def step(cluster: Cluster, *, by: str = "") -> str:
     """Run a paused cluster up to and including its next write, advancing the clock to the next timer if necessary.
 
+    Lease renewals do not count (`renewals.py`).
     Return a description of the write. Raises ValueError if the cluster is not paused.
     """
     cluster.refresh_from_db()
     if not cluster.paused:
         raise ValueError(noted("cluster {cluster} is running; pause it before you step", cluster=cluster.name))
-    before = cluster.revision
-    driven, driver = _one_step(cluster)
+    driven, before, driver = _one_step(cluster)
     after = Cluster.read(cluster.pk).revision
     now = driver.host.now()
     passed = now - cluster.clock_base
@@ -83,18 +84,21 @@ def step(cluster: Cluster, *, by: str = "") -> str:
     return noted("{verbatim} (after {seconds:.1f} s)", verbatim=done, seconds=passed) if passed >= 0.1 else done
 
 
-def _one_step(cluster: Cluster) -> tuple[Driven, Driver]:
-    """Run one step of a paused cluster, and return its result and its driver. Retry if a worker claims the cluster."""
+def _one_step(cluster: Cluster) -> tuple[Driven, int, Driver]:
+    """Run one step, and return its result, the revision before it and its driver. Retry if a worker claims the cluster."""
+    driver = None
     for attempt in range(CLAIMS):
         try:
             driver = _stepper(cluster)
-            driven = driver.drive(until=cluster.clock_base + 3600, steps=1)
+            driven, before = drive_step(driver, until=cluster.clock_base + 3600)
         except Fenced:  # a worker that had not seen the pause yet claimed the cluster again
             _forget(cluster.pk)
+            if driver is not None:  # the renewals so far are stored, so the next attempt must not start before them
+                cluster.clock_base = driver.host.now()
             if attempt == CLAIMS - 1:
                 raise
         else:
-            return driven, driver
+            return driven, before, driver
     raise AssertionError("the last attempt answers or raises")
 
 

@@ -179,9 +179,13 @@ class Driver:
                 if reconcile.pending_writes:
                     return reconcile
             if self.reconciles.pending:
-                self._execute(Driven(), steps=False)
+                self.send_pending()
             elif not host.agenda.ready_count:
                 return None
+
+    def send_pending(self) -> None:
+        """Send the requests that the reconciliations are waiting for, without reporting them as a step."""
+        self._execute(Driven(), steps=False)
 
     @property
     def _round_size(self) -> int:

@@ -1,6 +1,6 @@
 """Describes a step of the clock: which component wrote what, which one is next, and what triggered it.
 
-After a step, the driver continues up to the next write and stops before it (`Driver.look_ahead`). The announced next
+After a step, the driver continues up to the next write and stops before it (`next_writer`). The announced next
 write is therefore exactly what the next step does.
 """
 
@@ -17,6 +17,7 @@ from core.models import Revision
 from core.simulator.engine.loop.drive import Driven, Driver
 from core.simulator.engine.loop.host import Host
 from core.simulator.engine.loop.reconciles import Reconcile
+from core.simulator.engine.loop.renewals import next_writer
 
 NOTHING = noted("No change is due within the next hour.")
 AT_ONCE = 0.05  # virtual seconds; a shorter wait is described as immediate
@@ -89,7 +90,7 @@ def written_objects(driven: Driven) -> tuple[str, ...]:
 
 def describe_next_step(driver: Driver) -> str:
     """Return a sentence that says which component acts in the next step, what it writes, and why."""
-    one = driver.look_ahead()
+    one = next_writer(driver)
     if one is None:
         return _describe_next_timer(driver.host)
     who, do = _named(one.loop.id), _join([_describe_request(request) for request in one.pending_writes[:SHOWN]])

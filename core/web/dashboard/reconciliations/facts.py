@@ -8,6 +8,8 @@ from core.journal.actors import is_person
 from core.journal.consequences import Change, Span
 from core.journal.events import ClockSet, ComponentChanged, Decided, Reconciled, RuntimeCalled
 from core.journal.reading import Entry, newest
+from core.kubernetes.client.loopid import ELECTION
+from core.kubernetes.kubelet.heartbeat import NodeHeartbeat
 from core.lib.kube.requests import NODE
 from core.lib.language import tr
 from core.models import Revision, State
@@ -15,6 +17,7 @@ from core.web.dashboard.inspect.follow.facts import COLUMNS, SHOWN, change
 
 TOGETHER = 0.1  # virtual seconds within which writes for one cause count as one reconciliation, if none was recorded
 CALLS_MAX = 6
+RENEWING_LOOPS = (ELECTION, NodeHeartbeat.name)
 
 
 @dataclass(frozen=True, slots=True)
@@ -183,8 +186,9 @@ def _written_by(view: ClusterView, step: ClockSet) -> tuple[Change, ...]:
 
 
 def _work_of(view: ClusterView, step: Entry[ClockSet]) -> Entry[Reconciled] | None:
-    """Return the last reconciliation that wrote since the clock was last changed."""
+    """Return the last reconciliation that wrote since the clock was last changed, apart from skipped Lease renewals."""
     pk, target = view.cluster.pk, step.event.target
     start = max((entry.seq for entry in newest(pk, [ClockSet], 1, until=step.seq - 1)), default=0)
-    found = newest(pk, [Reconciled], 1, since=step.time, until=step.seq, target=target, writes__gt=0)
-    return next((entry for entry in found if entry.seq > start), None)
+    found = newest(pk, [Reconciled], 2, since=step.time, until=step.seq, target=target, writes__gt=0)
+    own = (entry for entry in found if entry.seq > start)
+    return min(own, key=lambda entry: entry.event.loop in RENEWING_LOOPS, default=None)

@@ -164,6 +164,16 @@ def test_a_step_and_its_replay_agree_and_name_the_changed_fields(client: Client)
         assert {name: replay[name] for name in step.keys() - {"did"}} | {"did": step["did"]} == step
 
 
+def test_a_step_describes_its_write_and_not_the_renewals_that_it_skips(client: Client) -> None:
+    world = started()
+    world.run(8.5)
+    world.clock.time += 0.5  # every Lease is due
+    pause(world)
+    world.create("deployments.apps", deployment("shop"))
+    titles = [stepped(client, world)["title"] for _ in range(2)]
+    assert titles == ["Deployment controller", "ReplicaSet controller"]
+
+
 def test_a_retry_is_woken_by_a_timer_and_its_rejected_write_is_not_stored(client: Client) -> None:
     world = started()
     world.create("resourcequotas", {"metadata": {"name": "q", "namespace": "default"}, "spec": {"hard": {"pods": "0"}}})
