@@ -23,6 +23,7 @@ CHAINS = frozenset({Kind.BACKEND, Kind.SELECTOR, Kind.VOLUME, Kind.STORAGE_CLASS
 def focused(graph: Graph, subjects: Sequence[str], visible: Collection[str]) -> Document:
     """Return all subjects, and neighbors among `visible`. The other end of a subject's first unmet link always stays.
 
+    So does one disruption budget: it shares a column with the workload and its Service, where it would never fit.
     A focus that names the fields of all its subjects gets no other objects, except what their Pods call.
     """
     named, visible = graph.source.named_fields, set(visible) - {API_SERVICE}
@@ -40,12 +41,14 @@ def focused(graph: Graph, subjects: Sequence[str], visible: Collection[str]) -> 
     has_open = any(graph.cards[each].is_open for each in near)  # the user asked for more than fits
     broken = (card for card, link in candidates if link.edge.state == State.BROKEN and link.ends[0] in subjects)
     first_broken = next(broken, "")  # it can come after owned cards that have used up the space
+    budgets = (each for each in candidates if each[1].kind == Kind.BUDGET_SELECTOR)
+    budget = next((card for card, link in budgets if link.edge.state != State.BROKEN), "")
     for index, (card, link) in enumerate(candidates):
         if set(link.ends).isdisjoint(shown):
             continue
         new_width, new_height = size_of(closed.draw([*shown, card], subjects))
         fits = new_width <= max(width, WIDTH) and (has_open or new_height <= max(height, HEIGHT))
-        is_needed = card == first_broken or (index == 0 and link.is_unmet)
+        is_needed = card in (first_broken, budget) or (index == 0 and link.is_unmet)
         if fits or (is_needed and not named):
             shown.append(card)
     return graph.draw(shown, subjects)

@@ -398,3 +398,19 @@ def test_an_open_node_lists_the_digest_of_each_cached_tag():
     node = {"status": {"images": [{"names": [f"docker.io/cafe/menu@sha256:{'ab' * 32}", "docker.io/cafe/menu:1"]}]}}
     (row,) = field_rows("nodes", node, is_open=True)
     assert (row.key, row.value) == ("menu:1 →", "sha256:abababababab")
+
+
+def test_a_workload_in_focus_has_its_quota_and_its_disruption_budget():
+    world = World(workers=1)
+    kubectl(world, "create deployment web --image=nginx --replicas=3")
+    kubectl(world, "expose deployment web --port=80")
+    kubectl(world, "create quota team --hard=pods=9")
+    kubectl(world, "create pdb web --selector=app=web --min-available=2")
+    world.run(5)
+    document = document_of(ClusterView.of(world.cluster), Query(["object/deployments.apps/default/web"]))
+    assert {card.id for card in document.cards if not card.pods} == {
+        "object/deployments.apps/default/web",
+        "object/poddisruptionbudgets.policy/default/web",
+        "object/resourcequotas/default/team",
+        "service/default/web",
+    }
