@@ -49,6 +49,12 @@ export function podName(name) {
   return drawn ? [drawn[1], drawn[2]] : [name, ''];
 }
 
+/** Whether a Pod's suffix is its ordinal in a StatefulSet. A generated suffix has five characters. */
+export const isOrdinal = (suffix) => /^\d{1,4}$/.test(suffix);
+
+/** What follows the workload in a Pod's short name. `db-0` is a whole name, and `web x2k4p` omits a hash. */
+export const afterWorkload = (suffix) => suffix && (isOrdinal(suffix) ? `-${suffix}` : ` ${suffix}`);
+
 /** Who a username is, as a short word: "system:node:worker-1" → "worker-1". */
 export function who(actor) {
   if (!actor) return tr('unknown client');

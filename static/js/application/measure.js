@@ -5,6 +5,7 @@
 import { SIGNS, withSign } from '../cards/status.js';
 import { fit, width } from '../draw/letters.js';
 import { blockSize } from '../marks/block.js';
+import { afterWorkload } from '../words.js';
 import { namesGrid } from './pod-names.js';
 
 export const [TITLE, ROW, FOOT, PADDING, LINE, TOGGLE, MARK_GAP] = [46, 25, 5, 11, 15, 24, 6];
@@ -52,7 +53,7 @@ export const nameOffset = (card) => (card.podNames ? 0 : (card.pods?.length || 1
 
 /** @type {(card: Card) => [string, string]} The bold part of the name, and the rest. */
 export const nameParts = ({ name, workload, suffix }) =>
-  workload && suffix ? [fit(workload, NAME_MAX, 'strong'), ` ${suffix}`] : [name, ''];
+  workload && suffix ? [fit(workload, NAME_MAX, 'strong'), afterWorkload(suffix)] : [name, ''];
 
 /** @type {(marks?: (Mark | null | undefined)[]) => number} */
 export const marksHeight = (marks = []) =>

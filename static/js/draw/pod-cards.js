@@ -6,7 +6,7 @@ import { statusStyle } from '../cards/status.js';
 import { tr } from '../language.js';
 import { LINE } from '../layout/node-head.js';
 import { statusWord, toneOf } from '../layout/pod-groups.js';
-import { SPACE, nameWidth } from '../layout/pod-places.js';
+import { SPACE, nameWidth, suffixParts } from '../layout/pod-places.js';
 import { drawPod } from '../marks/pod.js';
 import { drawTimer } from '../marks/timer.js';
 import { drawShapes } from './crowd.js';
@@ -122,5 +122,6 @@ function drawRowText(pen, card) {
 function drawName(pen, card, x, y, room) {
   const base = fit(card.base, room - nameWidth({ base: '', suffix: card.suffix }), BOLD);
   pen.text('name', x, y, base, BOLD, { textLength: card.suffix ? width(base, BOLD) : null });
-  pen.text('suffix', x + width(base, BOLD) + 4, y, card.suffix, 'small mute');
+  const [gap, suffix] = suffixParts(card.suffix);
+  pen.text('suffix', x + width(base, BOLD) + gap, y, suffix, 'small mute');
 }

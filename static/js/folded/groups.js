@@ -14,7 +14,7 @@ import { stripsOf } from '../layout/strips.js';
 import { quorum } from '../model/etcd.js';
 import { nodeNames } from '../model/objects.js';
 import { gapsOnNode, nodeGapLine } from '../nodes/gaps.js';
-import { worded } from '../words.js';
+import { afterWorkload, worded } from '../words.js';
 
 /**
  * @typedef {object} Chip
@@ -187,7 +187,7 @@ function podChips(state, nodes, isPinned) {
   const pods = cards.filter((card) => !card.isHealthy || card.isPinned);
   return foldPods(pods, FOLD.pinned).map((card) => ({
     subject: `pod/${card.keys[0]}`,
-    name: `${card.base} ${card.suffix}`.trim(),
+    name: card.base + afterWorkload(card.suffix),
     note: statusWord(card),
     tone: toneOf(card),
     replica: card.replicas[0],

@@ -3,6 +3,7 @@
 /** @import {PodCard} from './pod-groups.js' */
 /** @import {Style} from './node-grid.js' */
 import { width } from '../draw/letters.js';
+import { afterWorkload, isOrdinal } from '../words.js';
 import { LINE } from './node-head.js';
 import { box, inLines } from './rhythm.js';
 
@@ -11,8 +12,14 @@ const PITCH = 14; // from one shape of a group to the next
 export const LONGEST_NAME = 230; // a longer one is truncated
 const BOLD = 'small strong';
 
+/** @type {(suffix: string) => [number, string]} The gap after the workload's name, and the text that follows it. */
+export const suffixParts = (suffix) => [suffix && !isOrdinal(suffix) ? 4 : 0, afterWorkload(suffix).trim()];
+
 /** @param {{base: string, suffix: string}} card */
-export const nameWidth = ({ base, suffix }) => width(base, BOLD) + (suffix ? width(suffix, 'small') + 4 : 0);
+export function nameWidth({ base, suffix }) {
+  const [gap, text] = suffixParts(suffix);
+  return width(base, BOLD) + gap + width(text, 'small');
+}
 
 /** @param {PodCard} card */
 export const tileWidth = (card) =>

@@ -1,6 +1,6 @@
 // @ts-check
 // The workload and the revision of a Pod. core/web/dashboard/marks/pods.py does the same for the other views. Pure.
-import { RANDOM } from '../words.js';
+import { RANDOM, afterWorkload } from '../words.js';
 import { namespaceOf } from './subjects.js';
 
 /** @type {Record<string, RegExp>} What a Deployment and a CronJob append to the names of the objects that they create. */
@@ -26,7 +26,10 @@ export function nameOf(key, pod) {
 }
 
 /** @type {(state: import('../layout/types.js').State, key: string) => string} */
-export const shortPodName = ({ tables }, key) => nameOf(key, tables.pods.get(key)).join(' ').trim();
+export function shortPodName({ tables }, key) {
+  const [workload, suffix] = nameOf(key, tables.pods.get(key));
+  return workload + afterWorkload(suffix);
+}
 
 /**
  * Returns whether a Pod's workload has a newer revision, and then the number of its own, if that is known.

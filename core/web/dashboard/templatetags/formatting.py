@@ -58,6 +58,12 @@ def breakable(name: str) -> SafeString:
 
 
 @register.filter
+def after_workload(suffix: str) -> str:
+    """Return what follows the workload in a Pod's short name, as `afterWorkload` in static/js/words.js does."""
+    return f"-{suffix}" if re.match(r"\d{1,4}\b", suffix) else f" {suffix}"
+
+
+@register.filter
 def json_text(value: Any) -> str:
     """Format a value as JSON for an attribute. The template escapes it."""
     return orjson.dumps(value).decode()

@@ -133,3 +133,13 @@ def test_lesson_can_select_one_role_beside_any_other_part() -> None:
     assert not parts_problem(["by-hand/node", "etcd"])
     assert "unknown part" in parts_problem(["by-hand/kubelet"])
     assert "one role" in parts_problem(["by-hand/node", "by-hand/scheduler"])
+
+
+def test_a_pod_of_a_statefulset_has_its_real_name(client: Client) -> None:
+    world = world_with(ManualRole.SCHEDULER)
+    labels = {"app": "db"}
+    template = {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "db", "image": "redis"}]}}
+    spec = {"selector": {"matchLabels": labels}, "template": template}
+    world.create("statefulsets.apps", {"metadata": {"name": "db", "namespace": "default"}, "spec": spec})
+    run(world, 1)
+    assert "<b>db</b>-0<" in client.get(f"{BASE}part?name=by-hand/scheduler").text

@@ -18,6 +18,7 @@ from tests.support.web.dashboard.hand import kubectl
 pytestmark = [pytest.mark.system, pytest.mark.django_db(transaction=True)]
 
 BESIDE_A_PANE = ((524, 190), (597, 200))  # the event log, and a lesson
+IN_THE_CHALLENGE = (790, 188)  # on a screen of 1366×650
 BOXES = ((330, 230), (480, 170), (580, 156), (700, 156), (830, 200), *BESIDE_A_PANE)
 SHEETS = "".join(f'<link rel="stylesheet" href="/static/css/{name}.css">' for name in ("tokens", "marks", "by-hand"))
 CUT_OFF = """() => [...document.querySelectorAll('.by-hand')].flatMap((card) => {
@@ -34,12 +35,15 @@ CUT_OFF = """() => [...document.querySelectorAll('.by-hand')].flatMap((card) => 
     .filter((pair) => !isInside(...pair.map((each) => each.getBoundingClientRect())))
     .map(([each]) => `${card.offsetWidth} px, ${card.dataset.role}: ${each.textContent.trim().slice(0, 40)}`);
 })"""
-HIDDEN_ITEMS = """() => [...document.querySelectorAll('.by-hand-body > .work-items')].flatMap((list) => {
+HIDDEN_ITEMS = """(count) => [...document.querySelectorAll('.by-hand-body > .work-items')].flatMap((list) => {
   const { right, bottom } = list.getBoundingClientRect();
   const isHidden = (box) => box.right > right + 0.5 || box.bottom > bottom + 0.5;
-  const hidden = [...list.children].slice(0, 3).filter((item) => isHidden(item.getBoundingClientRect()));
+  const hidden = [...list.children].slice(0, count).filter((item) => isHidden(item.getBoundingClientRect()));
   return hidden.map((item) => `${list.offsetWidth} px: ${item.innerText}`);
 })"""
+SHORTENED_NAMES = """() => [...document.querySelectorAll('.by-hand-body .work-name b')]
+  .filter((name) => name.clientWidth < name.scrollWidth)
+  .map((name) => name.textContent)"""
 UNREADABLE_TABS = """() => [...document.querySelectorAll('[data-by-hand-tab] span')]
   .filter((name) => name.clientWidth < Math.max(1, 0.9 * name.scrollWidth))
   .map((name) => `${name.closest('.by-hand').offsetWidth} px: ${name.textContent}`)"""
@@ -90,8 +94,25 @@ def test_three_items_are_in_sight_beside_a_pane(client: Client) -> None:
     card = client.get(f"{BASE}part?name=by-hand/scheduler").text
     with showing([card], BESIDE_A_PANE) as page:
         assert page.locator("[data-work-item]").count() == 3 * len(BESIDE_A_PANE)
-        assert page.evaluate(HIDDEN_ITEMS) == []
+        assert page.evaluate(HIDDEN_ITEMS, 3) == []
 
         page.locator(".work-choices").first.evaluate("(choices) => choices.remove()")  # as for a viewer
         title, detail = (page.locator(part).first for part in (".work-title", ".work-detail"))
         assert title.bounding_box()["x"] == detail.bounding_box()["x"]
+
+
+def test_four_pods_that_have_waited_for_minutes_are_in_sight_with_their_names(client: Client) -> None:
+    world = world_with(ManualRole.SCHEDULER, ManualRole.NODE_LIFECYCLE)
+    kubectl(world, "create deployment shop --image nginx:1.27 --replicas 4")
+    run(world, 136)
+    cards = [
+        client.get(f"{BASE}part?name=by-hand/scheduler", headers={"Accept-Language": language}).text
+        for language in ("en", "de")
+    ]
+    with showing(cards, [IN_THE_CHALLENGE]) as page:
+        assert page.locator("#by-hand-body [data-work-item]").count() == 4 * len(cards)
+        assert page.evaluate(HIDDEN_ITEMS, 4) == []
+        assert page.evaluate(SHORTENED_NAMES) == []
+
+        page.locator(".work-item:nth-child(n + 4)").evaluate_all("(items) => items.forEach((each) => each.remove())")
+        assert page.evaluate(SHORTENED_NAMES) == []

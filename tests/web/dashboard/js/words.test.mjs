@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { nearest } from '../../../../static/js/keys.js';
 import { moment } from '../../../../static/js/story.js';
-import { nameOf } from '../../../../static/js/model/replicas.js';
+import { nameOf, shortPodName } from '../../../../static/js/model/replicas.js';
 import { ticks } from '../../../../static/js/timebar.js';
 import { clock, letter, podName, span } from '../../../../static/js/words.js';
 
@@ -24,6 +24,15 @@ test('words', () => {
   assert.deepEqual([252.38, 4509.8, 36000].map(moment), ['04:12.3', '1:15:09', '10:00:00']);
   assert.deepEqual(podName('web-7c9f8d5b4-x2k4p'), ['web', 'x2k4p']);
   assert.deepEqual(nameOf('default/db-0', { owner: 'StatefulSet/db' }), ['db', '0']);
+});
+
+test('the short name of a Pod with an ordinal is its real name', () => {
+  const pods = new Map([
+    ['default/db-0', { owner: 'StatefulSet/db' }],
+    ['default/web-7c9f8d5b4-24567', { owner: 'ReplicaSet/web-7c9f8d5b4' }],
+    ['default/tea', {}],
+  ]);
+  assert.deepEqual([...pods.keys()].map((key) => shortPodName({ tables: { pods } }, key)), ['db-0', 'web 24567', 'tea']);
 });
 
 
