@@ -29,6 +29,7 @@ ENTRIES = {
     "core/browser/background.py",  # BACKGROUND
     "core/simulator/processes/redis_clients.py",  # WAKEUPS
     "core/web/common/messages.py",  # MESSAGE_STORAGE
+    "core/web/dashboard/live_drill_clock.py",  # MIDDLEWARE
     "core/teaching/classes/student_work/notices/watcher.py",  # DASHBOARD_HOOKS
     *(f"core/browser/substitutes/{name}.py" for name in ("isal", "jsonschema_rs", "orjson", "regex")),  # on sys.path
     "core/kubernetes/apiserver/http/signing.py",  # CLUSTER_AUTHORITY
