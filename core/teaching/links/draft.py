@@ -61,7 +61,7 @@ NO_RELEASES = noted("Helm’s records of its releases")
 NO_FILE = noted("The change to {path} on {node}")
 NO_FAULT = noted("The fault {name}")
 NO_EXPERIMENT = noted("The remaining steps of the chaos experiment")
-NO_ORDER = noted("The order of your earlier writes: a script has room only for the latest ones")
+NO_ORDER = noted("The order of your earlier writes and faults")
 NO_ADMISSION = noted("The admission plugins that you turned on or off")
 
 

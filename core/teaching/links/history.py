@@ -69,7 +69,7 @@ class History:
     earlier         the objects that have changed since, as they were
     earlier_writes  the users' writes up to `start`
     removals        the writes with which Pods disappeared, or a ReplicaSet deleted them
-    is_cut          `start` is later than the first fault, because a script or the history lacks room for more writes
+    is_cut          `start` is later than the first fault, because a script has no room for more writes, or they are lost
     """
 
     start: float
@@ -90,17 +90,18 @@ def read_history(cluster: Cluster, revision: int, now: float) -> History:
     if start < now or faults:
         first, start = _before_unfinished_work(rows, writes, first, start)
     fitting = _fitting([each for each in writes if each.revision > max(first, cluster.forgotten)])
-    left_out = [each for each in writes[: len(writes) - len(fitting)] if each.revision > first]
-    if left_out:
-        first, start = left_out[-1].revision, left_out[-1].time
+    left_out = [each.revision for each in writes[: len(writes) - len(fitting)]]
+    last_left_out = min(max([cluster.forgotten, *left_out]), revision)
+    if is_cut := last_left_out > first:
+        first, start = last_left_out, max(start, _time_of(rows, last_left_out))
     return History(
         start=start,
-        earlier=_replaced_after(rows, max(first, cluster.forgotten)),
+        earlier=_replaced_after(rows, first),
         earlier_writes=[each for each in writes if each.revision <= first],
         writes=fitting,
         removals=_writes(rows, Q(revision__gt=first) & (Q(resource="pods", value=None) | BY_REPLICA_SET)),
         faults=faults,
-        is_cut=bool(left_out),
+        is_cut=is_cut,
     )
 
 
@@ -161,6 +162,10 @@ def _fault_starts(cluster: Cluster, rows: QuerySet[Revision], faults: list[Fault
 
 def _newest_revision(rows: QuerySet[Revision]) -> int:
     return rows.order_by("-revision").values_list("revision", flat=True).first() or 0
+
+
+def _time_of(rows: QuerySet[Revision], revision: int) -> float:
+    return rows.filter(revision__lte=revision).order_by("-revision").values_list("time", flat=True).first() or 0.0
 
 
 def _before_unfinished_work(

@@ -75,7 +75,7 @@ class WriteCommands:
                 yield self._bind(before, new)
 
     def _argument(self, obj: Obj, shown: Obj) -> str:
-        if (obj["apiVersion"], obj["kind"]) == ("v1", "Pod"):
+        if _is_pod(obj):
             return f"pod/{self._names.mark(obj)} -n {key_of(shown).namespace}"
         return argument_of(shown)
 
@@ -94,7 +94,7 @@ class WriteCommands:
             yield _patch_command(argument, {"metadata": {"finalizers": None}})
             return
         flags = [f"--cascade={CASCADES[each]}" for each in finalizers_of(after or before) if each in CASCADES]
-        if before["kind"] == "Pod" and node_of(before) and not is_finished(before):
+        if _is_pod(before) and node_of(before) and not is_finished(before):
             grace = after["metadata"]["deletionGracePeriodSeconds"] if after else 0
             if grace != grace_period(before["spec"]):
                 flags.append(f"--grace-period={grace}" if grace else "--force")
@@ -126,6 +126,10 @@ class WriteCommands:
         """Among equal Pods, a ReplicaSet chooses by the UID, which differs in the new cluster."""
         namespace = key_of(self._shown(writable(pod)) or pod).namespace
         return f"kubectl annotate pod/{self._names.mark(pod)} -n {namespace} --overwrite {DELETION_COST}=-1"
+
+
+def _is_pod(obj: Obj) -> bool:
+    return (obj["apiVersion"], obj["kind"]) == ("v1", "Pod")
 
 
 def _deletion_of(obj: Obj) -> tuple[bool, int | None]:

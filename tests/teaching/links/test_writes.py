@@ -7,6 +7,7 @@ import pytest
 
 from core.models import Cluster
 from core.teaching.links import history
+from core.teaching.scripts.virtual_cluster import VirtualCluster
 from tests.support.teaching.links import cluster_after, copy_and_compare, link_of, opened
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -138,6 +139,14 @@ def test_a_link_has_no_history_from_before_the_cluster_was_last_healthy():
     script = "> kill scheduler\n> kubectl create configmap gone\n> kubectl delete configmap gone\n> restart scheduler\n"
     with small_cluster_after(f"{script}> run 5s\n> kill kube-proxy/worker-1\n> run 5s", workers=1) as original:
         assert link_of(original).text.endswith("script: |\n  > kill kube-proxy/worker-1\n  > run 5s\n")
+
+
+def test_without_its_history_a_link_still_has_the_pods_that_wait_for_the_scheduler():
+    script = "> kill scheduler\n> run 2s\n> kubectl scale deployment shop --replicas=3\n> run 10s"
+    with small_cluster_after(APPLICATION + script, workers=1) as original:
+        state = original.state()
+    copy, differences = copy_and_compare(VirtualCluster.restore(state))
+    assert (differences, copy.omitted) == ([], ["The order of your earlier writes and faults"])
 
 
 def test_a_link_keeps_the_objects_and_fields_that_a_component_usually_writes():
