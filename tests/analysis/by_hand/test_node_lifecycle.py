@@ -162,3 +162,11 @@ def test_the_preview_says_that_no_controller_would_evict_the_pods(player, fault)
     assert "For now, nothing evicts Pods" in player.send(EVICTING, wait=320)
 
     assert web_pod(player)["metadata"]["uid"] == uid
+
+
+def test_a_new_node_waits_for_you_to_remove_its_taint(player):
+    do(player.world, "add node/worker-9", wait=5)
+    (item,) = player.work().items
+    assert (item.title, item.detail) == ("worker-9", "ready, but still tainted")
+    assert player.finish_work() == ["untaint-node"]
+    assert taints_of(player.world.get("nodes", "", "worker-9")) == []

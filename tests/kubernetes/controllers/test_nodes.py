@@ -13,6 +13,7 @@ from core.lib.kube.times import micro_timestamp, timestamp
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
 from core.simulator.faults import act
+from tests.support.builders import make_pod
 from tests.support.kubernetes.controllers.stage import LABELS, make_stage, pod, replica_set, service
 from tests.support.world import World
 
@@ -23,6 +24,7 @@ FIVE_MINUTES = [
     {"key": f"node.kubernetes.io/{what}", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}
     for what in ("not-ready", "unreachable")
 ]
+PINNED = {"nodeSelector": {"kubernetes.io/hostname": "worker-2"}, "containers": [{"name": "c", "image": "nginx"}]}
 HEARTBEAT = ("Ready", "MemoryPressure", "DiskPressure", "PIDPressure")
 
 
@@ -334,3 +336,21 @@ def test_nodes_lose_their_no_execute_taints_when_the_last_one_falls_silent():
     act(world.cluster, "restart", "kubelet/worker-3", now=world.clock.now)
     world.run(20)
     assert tainted() == ["worker-1", "worker-2"]
+
+
+@pytest.mark.parametrize("without", [(), ("cloud",)])
+def test_only_the_node_controller_opens_a_new_node_to_pods(without):
+    world = World(workers=1, without=without)
+    act(world.cluster, "disable", "controller/node", now=world.clock.now)
+    act(world.cluster, "add", "node/worker-2", now=world.clock.now)
+    world.create("pods", make_pod("web").obj() | {"spec": PINNED})
+    world.run(20)
+    node = world.get("nodes", "", "worker-2")
+    assert is_true(node, "Ready")
+    assert node["spec"].get("taints") == [{"key": "node.kubernetes.io/not-ready", "effect": "NoSchedule"}]
+    assert "nodeName" not in world.get("pods", "default", "web")["spec"]
+
+    act(world.cluster, "enable", "controller/node", now=world.clock.now)
+    world.run(20)
+    assert "taints" not in world.get("nodes", "", "worker-2")["spec"]
+    assert world.get("pods", "default", "web")["spec"]["nodeName"] == "worker-2"

@@ -52,7 +52,6 @@ Fields that the API server sets:
   - '^server .*=> Pod\S+ \.metadata\.labels\.pod-template-generation'
   - '^DaemonSet .*=> \S*\.metadata\.annotations.*deprecated\.daemonset\.template\.generation'
   - '^\w+ [^>]*=> \S*(lastPhaseTransitionTime|metadata\.generation|lastTransitionTime)'
-  - '^Node .*=> \.spec\.taints'
   - '^(VolumeAttributesClass|Pod delete).*=> \S*\.metadata\.(finalizers|deletion)'
   - '^\w+ (create|patch) metadata\.(generation|uid|deletion|generateName)'
   - '^PersistentVolumeClaim \w+ spec\.dataSource'

@@ -1,7 +1,6 @@
 """TaintNodesByCondition: taints a new node as not ready, so that no Pods are scheduled on it until the node controller
 removes the taint.
 
-Off by default, unlike in the real server: a kubelet here registers its node and reports it ready in one write.
 Reference: plugin/pkg/admission/nodetaint/admission.go.
 """
 
@@ -18,7 +17,6 @@ class TaintNodesByCondition(Plugin):
 
     name = "TaintNodesByCondition"
     resources = frozenset({"nodes"})
-    on_by_default = False
 
     def mutate(self, attempt: Attempt, batch: Batch) -> str | None:
         """Add the `not-ready:NoSchedule` taint to a new Node. The node controller removes it."""

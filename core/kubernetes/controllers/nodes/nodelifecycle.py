@@ -61,6 +61,11 @@ PRESSURE = {
     "NetworkUnavailable": NETWORK_UNAVAILABLE,
 }
 KUBELET_CONDITIONS = ("Ready", "MemoryPressure", "DiskPressure", "PIDPressure")
+FROM_ADMISSION = {"key": NOT_READY, "effect": "NoSchedule"}
+"""The taint of a new Node. Unlike upstream, the controller writes it again with a `timeAdded` if the node is not ready.
+
+Generated names follow from the revision, so without this write every seed would give other Pod names.
+"""
 
 STALE = ("NodeStatusUnknown", "Kubelet stopped posting node status.")
 NEVER = ("NodeStatusNeverUpdated", "Kubelet never posted node status.")
@@ -212,6 +217,7 @@ class NodeLifecycleController(Reconciler):
                 if wait:
                     desired.remove(no_execute)
         kept = [entry for entry in current if not is_managed(entry) or Taint(entry["key"], entry["effect"]) in desired]
+        kept = [entry for entry in kept if entry != FROM_ADMISSION]
         existing = {Taint(entry["key"], entry["effect"]) for entry in kept}
         added = [taint.to_json(self.now) for taint in desired if taint not in existing]
         if kept != current or added:
