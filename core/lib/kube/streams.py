@@ -88,6 +88,7 @@ class ExternalDial:
     detail: str = ""  # its `stop_detail`, or else the ports that the workstation forwards
     protocol: str = "tcp"  # of the failed call
     request: str = ""  # the client's encoded `TypedRequest`
+    seed: int | None = None  # chooses the endpoint, and is the same for all requests on a kept connection
 
 
 @dataclass(frozen=True, slots=True)

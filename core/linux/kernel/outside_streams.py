@@ -66,11 +66,13 @@ def connect(
     mode: str = "",
     is_exec: bool = False,
     typed: str = "",
+    is_kept: bool = False,
 ) -> Stream:
     """Open a connection along `route`, as for `kubectl port-forward`. Raises SystemCallError."""
     local = f"{route.source}:{32768 + kernel.outside.state.last_key % 28000}"
     connection = Connection(protocol, local, f"{route.address}:{route.port}", kernel.now, True, weight, tls)
     connection.mode, connection.is_exec, connection.typed = mode, is_exec, typed
+    connection.is_kept = is_kept
     kernel.catch_up(kernel.pods.get(route.pod, kernel.outside.pod))
     stream = Stream(kernel, OpenFile(SOCKET, connection=connection))
     try:

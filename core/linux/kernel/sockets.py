@@ -108,6 +108,7 @@ def establish(kernel: KernelTables, task: Task, key: str, route: Route, *, lazy:
     remote = f"{route.source}:{client.local.rpartition(':')[2]}"
     accepted = Connection(client.protocol, f"{route.address}:{route.port}", remote, opens, False, client.weight)
     accepted.tls = client.tls
+    accepted.is_kept = client.is_kept and listener.keepalive_requests != 1
     server_key = server.add_file(OpenFile(SOCKET, readable=True, writable=True, connection=accepted))
     streams.join(task, key, server, server_key)
     thread = _start_thread(kernel, server, listener, server_key, client.weight, lazy=lazy and server.pod is task.pod)

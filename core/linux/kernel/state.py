@@ -122,6 +122,7 @@ class Connection:
     access_log      what precedes and follows the status in that process's log, until the response starts
     suspended       `builtin` and `sent` during a subrequest;  subresponse  the start of the response to it
     reason          the fields of the `ServerReason` that the server last gave to this client
+    is_kept         the client keeps it for more requests (`pools.py`); at the server's end, the server allows that too
     """
 
     protocol: str
@@ -164,6 +165,7 @@ class Connection:
     stop: str = ""
     stop_detail: str = ""
     lag: int = 0
+    is_kept: bool = False
 
 
 @dataclass(slots=True, eq=False)

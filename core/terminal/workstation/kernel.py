@@ -61,6 +61,7 @@ class Outgoing(Connection):
 
     result: list[Any] | None = None
     report: ExternalDial | None = None
+    seed: int | None = None  # that of its `ExternalDial`
 
 
 class NewConnection(NamedTuple):
@@ -95,6 +96,7 @@ class OutgoingSystem(LimitedSystem):
 
     kernel: WorkstationKernel
     has_pools = False
+    _seed: int | None = None  # of the kept connection that is being opened
 
     def public_address(self, name: str) -> str:
         """Resolve the hosts of the course kit, and those that the browser may fetch from."""
@@ -114,6 +116,18 @@ class OutgoingSystem(LimitedSystem):
         """Wait for the connection, which the relay opens."""
         return self.connect(call.address, call.port, timeout=call.timeout, tls=call.tls), 0
 
+    def connect_kept(self, call: Call, request: Sequence[int]) -> int:
+        """The cluster has no pool for the workstation, but chooses the same endpoint for the same seed."""
+        self._seed = request[1]
+        try:
+            return self.connect(call.address, call.port, timeout=call.timeout, tls=call.tls)
+        finally:
+            self._seed = None
+
+    def is_still_open(self, call: Call) -> bool:
+        """Only a response tells the workstation that a connection has ended."""
+        return True
+
     def report_unexplained(self, address: str) -> None:
         """Pass the report to the cluster."""
         if self._is_watched():
@@ -132,7 +146,7 @@ class OutgoingSystem(LimitedSystem):
 
     def _open_outgoing(self, address: str, port: int, tls: str | None) -> int:
         fd, local = self._free_fd(), f"{self.address}:{FIRST_PORT + self.task.state.last_key % PORTS}"
-        connection = Outgoing(TCP, local, f"{address}:{port}", self.kernel.now, True, tls=tls)
+        connection = Outgoing(TCP, local, f"{address}:{port}", self.kernel.now, True, tls=tls, seed=self._seed)
         connection.typed = self.typed_request(address, port)
         key = self.task.add_file(OpenFile(SOCKET, readable=True, writable=True, connection=connection))
         stream = outside.Stream(self.kernel, OpenFile(SOCKET))

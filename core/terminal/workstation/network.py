@@ -2,6 +2,7 @@
 
 import asyncio
 from contextlib import closing, suppress
+from dataclasses import replace
 from functools import partial
 
 import orjson
@@ -64,6 +65,7 @@ async def _open(
         return await _open_forwarded(open_stream, kernel, port, typed), DialResult()
     forwarded = ", ".join(map(str, sorted(kernel.forwarded)))
     dial = ExternalDial(LOCALHOST if is_local else address, port, new.connection.tls, detail=forwarded, request=typed)
+    dial = replace(dial, seed=new.connection.seed)
     try:
         far = await open_stream(new.connection.report or dial)
     except ApiError as error:

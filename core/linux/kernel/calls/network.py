@@ -173,6 +173,7 @@ class NetworkCalls(TypedCalls):
         *,
         source: str = "",
         route: Route | None = None,
+        is_kept: bool = False,
     ) -> tuple[int, Route]:
         """Connect, or block until the next attempt. `route` is that of a kept connection."""
         opened, seed = begun
@@ -180,6 +181,7 @@ class NetworkCalls(TypedCalls):
         attempts = [0, *(at for at in SYN_RETRIES if at < limit), *[limit] * bool(limit)]
         local = f"{source or self.address}:{FIRST_PORT + seed % PORTS}"
         connection = Connection(protocol, local, f"{address}:{port}", opened, True, self.process.weight, tls)
+        connection.is_kept = is_kept
         connection.is_exec = self.task.is_exec(self.process)
         self.process.has_called |= connection.is_exec
         connection.typed = self.typed_request(address, port, protocol) if connection.is_exec else ""

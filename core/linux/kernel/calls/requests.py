@@ -29,12 +29,42 @@ class RequestCalls(NetworkCalls):
         def attempt() -> int:
             kept = self._kept(call, request)
             route = pools.route_of(kept) if kept is not None else None
-            fd, route = self._attempt(request, call.address, call.port, TCP, call.timeout, call.tls, route=route)
+            fd, route = self._attempt(
+                request,
+                call.address,
+                call.port,
+                TCP,
+                call.timeout,
+                call.tls,
+                route=route,
+                is_kept=bool(call.connections),
+            )
             if kept is None and self._changes_pool(call):
                 self._keep(call, route)
             return fd
 
         return self.once(attempt, "connect")
+
+    def connect_kept(self, call: Call, request: Sequence[int]) -> int:
+        """Like `connect_request`, for a client with one connection that gives each request on it the same seed."""
+        return self.connect_request(call, request)
+
+    def is_still_open(self, call: Call) -> bool:
+        """Return whether the server has left the connection from `connect_kept` open."""
+        return bool(self.kept_address(call, (0, 0)))
+
+    def close_pool(self, call: Call) -> None:
+        """Close the connections that a call keeps."""
+
+        def close() -> None:
+            self.task.state.pools.pop(call.pool, None)
+
+        self.once(close, "close pool")
+
+    def is_kept(self, fd: int) -> bool:
+        """Return whether a connection stays open for more requests. That never changes, so no result is recorded."""
+        file = self.task.state.open_files.get(self.process.fds.get(str(fd), ""))
+        return file is not None and file.connection is not None and file.connection.is_kept
 
     def try_request(self, call: Call, request: Sequence[int]) -> tuple[int, int]:
         """Connect without blocking. Return the descriptor and 0, or else 0 and the time at which to try again."""

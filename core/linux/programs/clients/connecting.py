@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable, Sequence
+from functools import partial
 
 from core.linux.kernel.calls import System
 from core.linux.kernel.errors import Errno, SystemCallError
@@ -70,9 +71,17 @@ def connect_any(
     on_failure: Callable[[str, SystemCallError], None] = lambda address, error: None,
 ) -> tuple[int, str]:
     """Try the addresses in turn, each for `timeout`. Return the descriptor and the address, or raise the last error."""
+    connect = partial(system.connect, port=port, protocol=protocol, timeout=timeout, tls=tls)
+    return try_in_turn(addresses, connect, on_failure)
+
+
+def try_in_turn(
+    addresses: Sequence[str], connect: Callable[[str], int], on_failure: Callable[[str, SystemCallError], None]
+) -> tuple[int, str]:
+    """Return the first descriptor from `connect` and its address, or raise the last error."""
     for position, address in enumerate(addresses, 1):
         try:
-            return system.connect(address, port, protocol=protocol, timeout=timeout, tls=tls), address
+            return connect(address), address
         except SystemCallError as error:
             on_failure(address, error)
             if position == len(addresses):

@@ -2,6 +2,7 @@
 
 import re
 from dataclasses import dataclass, field, replace
+from functools import partial
 from typing import NoReturn
 
 from core.lib.kube.backoff import backoff
@@ -9,12 +10,14 @@ from core.linux.kernel.calls import System
 from core.linux.kernel.clock import SECOND
 from core.linux.kernel.errors import Errno, SystemCallError
 from core.linux.programs.clients import urls
-from core.linux.programs.clients.connecting import NO_NAME_SERVER, connect_any, look_up
+from core.linux.programs.clients.connecting import NO_NAME_SERVER, look_up, try_in_turn
 from core.linux.programs.clients.curl_options import Settings, read_settings
+from core.linux.programs.clients.reuse import Connections
 from core.linux.programs.clients.urls import PORTS, Url, head_lines, read_input
 from core.linux.programs.http import HttpError, Request, Response, parse_response, read_response
 
 TIMED_OUT, CONNECT_TIMEOUT = 28, 300.0
+CONNECTIONS_MAX = 5  # CURLOPT_MAXCONNECTS
 TRANSIENT_STATUSES = (408, 429, 500, 502, 503, 504)
 VARIABLE = re.compile(r"%\{([a-z_]{1,30})\}|%header\{([^}]{1,100})\}|\\[nrt]|%%")
 ESCAPES = {r"\n": "\n", r"\r": "\r", r"\t": "\t", "%%": "%"}
@@ -49,8 +52,10 @@ def main(system: System) -> int:
     """Transfer each URL. The status is that of the last."""
     settings = read_settings(system)
     options = settings.options
+    has_more_requests = len(settings.urls) > 1 or "L" in options or "retry" in options
     for state in system.loop(index=0, retried=0, status=0):
-        transfer = Transfer(system, settings, Url.parse(settings.urls[state["index"]]), state["index"])
+        connections = Connections(system, state.setdefault("kept", {}), CONNECTIONS_MAX if has_more_requests else 0)
+        transfer = Transfer(system, settings, connections, Url.parse(settings.urls[state["index"]]), state["index"])
         failure = transfer.run()
         left = int(settings.number("retry", 0)) - state["retried"]
         if left > 0 and (problem := transfer.transient_problem(failure)):
@@ -75,12 +80,14 @@ class Transfer:
 
     system: System
     settings: Settings
+    connections: Connections
     url: Url
     index: int
     started: int = 0
     times: dict[str, int] = field(default_factory=dict)
     address: str = ""
     redirects: int = 0
+    connects: int = 0
     heads: str = ""
     response: Response | None = None
 
@@ -125,6 +132,7 @@ class Transfer:
             "size_header": len(self.heads),
             "exitcode": status,
             "content_type": response.header("Content-Type"),
+            "num_connects": self.connects,
             "num_redirects": self.redirects,
             "remote_ip": self.address,
             "remote_port": self.url.port,
@@ -154,6 +162,8 @@ class Transfer:
                 raise Failure(47, f"Maximum ({most}) redirects followed")
             self.url, self.redirects, keeps_body = target, self.redirects + 1, keeps_body and response.status > 303
         if response.status >= 400 and ("f" in settings.options or "fail-with-body" in settings.options):
+            if "f" in settings.options:  # curl does not read the body
+                self.connections.close(self.url)
             raise Failure(22, f"The requested URL returned error: {response.status}")
 
     def _exchange(self, request: Request) -> Response:
@@ -173,9 +183,10 @@ class Transfer:
         except SystemCallError as error:
             if error.errno != Errno.ETIMEDOUT:
                 failure = Failure(56, "Recv failure: Connection reset by peer")
-        system.close(fd)
+        self.connections.release(self.url, fd, response)
         elapsed = self._mark("starttransfer")
         if (limit := self.settings.number("m", 0)) and elapsed >= limit * 1000:
+            self.connections.close(self.url)
             raise Failure(TIMED_OUT, f"Operation timed out after {limit * 1000:.0f} milliseconds with 0 bytes received")
         if response is None:
             raise failure
@@ -195,7 +206,7 @@ class Transfer:
         try:
             header = certificate_header(self.system, self.settings.options, fd)
         except ValueError as error:
-            self.system.close(fd)
+            self.connections.release(self.url, fd, None)
             raise Failure(58, str(error)) from None
         return replace(request, headers=[*request.headers, header])
 
@@ -216,8 +227,9 @@ class Transfer:
         return parse_response(head + end, at_end=True)
 
     def _connect(self) -> int:
-        system, url = self.system, self.url
-        addresses = self._resolve()
+        url = self.url
+        reused = self.connections.reusable_address(url)
+        addresses = [reused] if reused else self._resolve()
         limit = min(filter(None, (self.settings.number("connect-timeout", 0), self._left(), CONNECT_TIMEOUT)))
 
         def report(address: str, error: SystemCallError) -> None:
@@ -225,18 +237,20 @@ class Transfer:
                 "* ", [f"  Trying {address}:{url.port}...", f"connect to {address} port {url.port} failed: {error}"]
             )
 
-        timeout = limit / len(addresses)
+        connect = partial(self.connections.connect, url=url, timeout=limit / len(addresses))
         try:
-            fd, self.address = connect_any(
-                system, addresses, url.port, timeout=timeout, tls=url.server_name, on_failure=report
-            )
+            fd, self.address = try_in_turn(addresses, connect, report)
         except SystemCallError as error:
             self._fail_to_connect(error, limit)
+        if reused:
+            self._trace("* ", [f"Re-using existing {url.scheme}: connection with host {url.host}"])
+            return fd
+        self.connects += 1
         self._mark("connect")
         where = f"{url.host} ({self.address}) port {url.port}"
         self._trace("* ", [f"  Trying {self.address}:{url.port}...", f"Connected to {where}"])
         if url.server_name is not None and (failure := self._check_server(fd)):
-            system.close(fd)
+            self.connections.release(url, fd, None)
             raise failure
         return fd
 

@@ -2,11 +2,13 @@
 
 import time
 from dataclasses import dataclass, replace
+from functools import partial
 
 from core.linux.kernel.calls import System
 from core.linux.kernel.errors import Errno, SystemCallError
 from core.linux.programs.clients import urls
-from core.linux.programs.clients.connecting import connect_any, look_up, number
+from core.linux.programs.clients.connecting import look_up, number, try_in_turn
+from core.linux.programs.clients.reuse import Connections
 from core.linux.programs.clients.urls import PORTS, Url, basic_authorization, head_lines, read_input
 from core.linux.programs.clients.wget import TIMEOUT, request_of
 from core.linux.programs.http import HttpError, Response, read_response
@@ -53,9 +55,10 @@ def main(system: System) -> int:
     options = parse(system, "qS4O:P:U:T:t:", LONG, arguments=arguments, status=USAGE_ERROR)
     if not options.operands:
         fail(system, "missing URL\nUsage: wget [OPTION]... [URL]...\n\nTry `wget --help' for more options.")
-    client = Client(system, options)
-    tries = 0 if options.get("t") == "inf" else client.number("t", TRIES)
     for state in system.loop(index=0, attempt=1, status=0):
+        connections = Connections(system, state.setdefault("kept", {}), 1 if len(options.operands) > 1 else 0)
+        client = Client(system, options, connections)
+        tries = 0 if options.get("t") == "inf" else client.number("t", TRIES)
         try:
             client.download(Url.parse(options.operands[state["index"]]), state["attempt"], is_first=not state["index"])
         except Failure as failure:
@@ -78,6 +81,7 @@ class Client:
 
     system: System
     options: Options
+    connections: Connections
 
     def number(self, name: str, default: float) -> float:
         """Return the value of an option."""
@@ -162,7 +166,7 @@ class Client:
             response = read_response(system, fd, self._timeout("read-timeout"), request.method)
         except (HttpError, SystemCallError) as error:
             problem = f"Read error ({error}) in headers.\n"
-        system.close(fd)
+        self.connections.release(url, fd, response)
         if response is None:
             self.log(problem, problem)
             raise Failure(NETWORK_ERROR, is_transient=True)
@@ -172,6 +176,18 @@ class Client:
         return response
 
     def _connect(self, url: Url) -> int:
+        reused = self.connections.reusable_address(url)
+        return self._reuse(url, reused) if reused else self._open(url)
+
+    def _reuse(self, url: Url, address: str) -> int:
+        self.log(f"Reusing existing connection to {url.host}:{url.port}.\n")
+        try:
+            return self.connections.connect(address, url, self._timeout("read-timeout"))
+        except SystemCallError as error:
+            self.log(problem := f"Read error ({error}) in headers.\n", problem)
+            raise Failure(NETWORK_ERROR, is_transient=True) from None
+
+    def _open(self, url: Url) -> int:
         system, host = self.system, url.host
         addresses, problem = look_up(system, host)
         is_name = list(addresses) != [host]
@@ -185,28 +201,26 @@ class Client:
             where = f"{host} ({host})|{address}|" if is_name else address
             self.log(f"Connecting to {where}:{url.port}... {outcome}", outcome * bool(result))
 
-        timeout = self._timeout("connect-timeout")
+        connect = partial(self.connections.connect, url=url, timeout=self._timeout("connect-timeout"))
         try:
-            fd, address = connect_any(
-                system, addresses, url.port, timeout=timeout, tls=url.server_name, on_failure=report
-            )
+            fd, address = try_in_turn(addresses, connect, report)
         except SystemCallError as error:
             retries = error.errno == Errno.ECONNREFUSED and "retry-connrefused" in self.options
             raise Failure(NETWORK_ERROR, is_transient=retries or error.errno == Errno.ETIMEDOUT) from None
         report(address, None)
         if url.server_name is not None:
-            self._check_server(fd, host)
+            self._check_server(fd, url)
         return fd
 
-    def _check_server(self, fd: int, host: str) -> None:
-        system, options = self.system, self.options
+    def _check_server(self, fd: int, url: Url) -> None:
+        system, options, host = self.system, self.options, url.host
         if (certificate := system.handshake(fd)) is None:
-            system.close(fd)
+            self.connections.release(url, fd, None)
             self.log("GnuTLS: An unexpected TLS packet was received.\nUnable to establish SSL connection.\n")
             raise Failure(NETWORK_ERROR)
         trusted = read_input(system, options.get("ca-certificate")) if "ca-certificate" in options else ""
         if "insecure" not in options and (problem := urls.verify(system, certificate, host, trusted or "")):
-            system.close(fd)
+            self.connections.release(url, fd, None)
             self.log(REJECTED[problem].format(host), REJECTED[problem].format(host))
             raise Failure(TLS_ERROR)
 

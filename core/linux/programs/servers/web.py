@@ -1,4 +1,7 @@
-"""What the HTTP servers share. A thread answers one request and closes its connection."""
+"""What the HTTP servers share. A thread answers one request and closes its socket.
+
+Only a client that keeps its connections in a pool (`core.linux.kernel.pools`) is told that it may send more requests.
+"""
 
 from collections.abc import Callable, Iterable
 from contextlib import suppress
@@ -80,7 +83,7 @@ def receive(system: System, refuse: Callable[[HttpError], Response] | None = Non
     try:
         return read_request(system, CONNECTION_FD, IDLE_SECONDS)
     except HttpError as error:
-        send(system, Request(), (refuse or _bad_request)(error))
+        send(system, Request(headers=[("Connection", "close")]), (refuse or _bad_request)(error))
     except SystemCallError:
         pass
     return None
@@ -103,7 +106,9 @@ def work(system: System, cpu_seconds: float | None = None) -> None:
 def write_response(system: System, request: Request, response: Response) -> float:
     """Respond, and return the time."""
     now = system.time()
-    headers = [("Date", format_time(now, HTTP_DATE)), *response.headers, ("Connection", "close")]
+    is_kept = system.is_kept(CONNECTION_FD) and request.header("Connection").lower() != "close"
+    connection = "keep-alive" if is_kept else "close"
+    headers = [("Date", format_time(now, HTTP_DATE)), *response.headers, ("Connection", connection)]
     headers.sort(key=lambda header: header[0] != "Server")
     if response.status >= FIRST_ERROR:
         system.give_reason(response.cause)

@@ -2,6 +2,7 @@
 
 import hashlib
 from collections.abc import Callable
+from random import Random
 from urllib.parse import urlencode
 
 from core.kubernetes.apiserver.store.watchcache import WatchCache
@@ -205,16 +206,17 @@ class Opener:
         unopened = FailedCall("", Cause.REFUSED, "", port=target.port, is_exec=True, address=LOCALHOST)
         unopened = unopened._replace(stop=Stop.NOT_FORWARDED, stop_detail=target.detail, request=typed)
         if target.address == LOCALHOST and (port := aliases_of(objects.get).ports.get(str(target.port))):
-            target = ExternalDial(mapped_address(objects, port), port, target.tls)
+            target = ExternalDial(mapped_address(objects, port), port, target.tls, seed=target.seed)
             if not target.address:
                 self.network.count_failure(unopened, 1)
                 return FailedDial(DialResult(Errno.ECONNREFUSED, NOTHING_MAPPED.format(port=port)))
         if not (address := self._destination(target)):
             self.network.count_failure(unopened, 1)
             return FailedDial(DialResult(Errno.ECONNREFUSED))
-        route = self.network.route_from_outside(address, target.port, kernel.outside.random())
+        draw = kernel.outside.random() if target.seed is None else Random(target.seed)
+        route = self.network.route_from_outside(address, target.port, draw)
         try:
-            socket = self._connect(route, target.tls, typed)
+            socket = self._connect(route, target.tls, typed, is_kept=target.seed is not None)
         except SystemCallError as error:
             return FailedDial(DialResult(error.errno, error.notice))
         certificate = sockets.handshake(kernel, kernel.outside, socket.file)
@@ -243,11 +245,13 @@ class Opener:
         nodes = self.network.running_nodes
         return internal_ip(nodes[0]) if nodes and target.port not in INGRESS_PORTS else CONTROLLER_ADDRESS
 
-    def _connect(self, route: Route, tls: str | None = None, typed: str = "") -> outside.Stream:
+    def _connect(
+        self, route: Route, tls: str | None = None, typed: str = "", *, is_kept: bool = False
+    ) -> outside.Stream:
         kernel = self.tasks.kernel
         if (pod := kernel.pods.get(route.pod)) is not None:
             kernel.enter(pod, self.now())
-        return outside.connect(kernel, route, tls=tls, is_exec=True, typed=typed)
+        return outside.connect(kernel, route, tls=tls, is_exec=True, typed=typed, is_kept=is_kept)
 
 
 def _forwarded_request(target: PortForward) -> str:
