@@ -23,7 +23,7 @@ from core.kubernetes.controllers.network.endpointutil import pods_behind, ports_
 from core.lib.kube.objects import Key, Obj, is_deleting, is_true, key_of, labels_of
 from core.lib.kube.pods import is_finished, is_ready
 from core.lib.kube.resources import REGISTRY
-from core.lib.kube.services import selector_of, selects, selects_labels
+from core.lib.kube.services import routed_endpoints, selector_of, selects, selects_labels
 from core.lib.kube.wellknown import SERVICE_NAME
 from core.lib.language import marked, tr, trc
 
@@ -163,7 +163,7 @@ def served_services(slices: list[Obj]) -> set[Key]:
     return {
         Key(key_of(each).namespace, labels_of(each).get(SERVICE_NAME, ""))
         for each in slices
-        if any((end.get("conditions") or {}).get("ready") is not False for end in each.get("endpoints") or ())
+        if any((end.get("conditions") or {}).get("ready") is not False for end in routed_endpoints(each))
     }
 
 

@@ -9,6 +9,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
 from core.lib.kube.objects import Obj, labels_of
+from core.lib.kube.services import routed_endpoints
 from core.lib.kube.wellknown import SERVICE_NAME
 
 CLIENT_IP_SECONDS = 10800  # the API server's default for sessionAffinityConfig
@@ -78,7 +79,7 @@ def service_ports(service: Obj, slices: Iterable[Obj]) -> Iterator[ServicePort]:
     cluster_ip = spec.get("clusterIP") or "None"
     if cluster_ip == "None" or spec.get("type") == "ExternalName" or ":" in cluster_ip:
         return
-    own = [each for each in slices if each.get("addressType", "IPv4") == "IPv4"]
+    own = list(slices)
     affinity = 0
     if spec.get("sessionAffinity") == "ClientIP":
         affinity = ((spec.get("sessionAffinityConfig") or {}).get("clientIP") or {}).get(
@@ -113,7 +114,7 @@ def _endpoints(slices: Iterable[Obj], port_name: str, protocol: str) -> Iterator
                 continue
             if not port.get("port"):  # the API allows a port without a number, and kube-proxy ignores it
                 continue
-            for endpoint in each.get("endpoints") or ():
+            for endpoint in routed_endpoints(each):
                 conditions = endpoint.get("conditions") or {}
                 address = f"{endpoint['addresses'][0]}:{port['port']}"
                 if address in seen:

@@ -30,6 +30,12 @@ def selects_labels(service: Obj, labels: Labels) -> bool:
     return bool(selector) and selector.items() <= labels.items()
 
 
+def routed_endpoints(endpoint_slice: Obj) -> list[Obj]:
+    """Return the endpoints of a slice that kube-proxy uses. Every Service is IPv4, so it ignores other address types."""
+    is_ipv4 = endpoint_slice.get("addressType", "IPv4") == "IPv4"
+    return (endpoint_slice.get("endpoints") or []) if is_ipv4 else []
+
+
 def target_pod(endpoint: Obj, namespace: str) -> Key | None:
     """Return the Pod that an endpoint of a slice in `namespace` names, if any. Each field of `targetRef` is optional."""
     reference = endpoint.get("targetRef") or {}

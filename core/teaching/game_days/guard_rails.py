@@ -9,6 +9,7 @@ from core.lib.chaos_mesh.kinds import RESOURCES
 from core.lib.chaos_mesh.status import is_finished
 from core.lib.kube.objects import Key, Obj, controller_of, is_deleting, labels_of
 from core.lib.kube.pods import requests_of
+from core.lib.kube.services import routed_endpoints
 from core.lib.kube.wellknown import SERVICE_NAME
 from core.lib.language import noted
 from core.models import LOAD, ChaosExperiment, Component, EtcdMember, Fault, State
@@ -84,7 +85,7 @@ def ready_endpoints(objects: Objects, service: Key) -> list[Obj]:
         endpoint
         for each in slices
         if labels_of(each).get(SERVICE_NAME) == service.name
-        for endpoint in each.get("endpoints") or ()
+        for endpoint in routed_endpoints(each)
         if (endpoint.get("conditions") or {}).get("ready") is not False
     ]
 

@@ -9,6 +9,7 @@ from math import floor
 
 from core.kubernetes.client import Informers
 from core.lib.kube.objects import Obj, key_of
+from core.lib.kube.services import routed_endpoints
 from core.lib.kube.times import parse_timestamp
 from core.linux.network.objects import SLICES
 
@@ -44,5 +45,5 @@ class UserArrival:
 
 
 def _is_ready(endpoint_slice: Obj) -> bool:
-    endpoints = endpoint_slice.get("endpoints") or ()
+    endpoints = routed_endpoints(endpoint_slice)
     return bool(endpoints) and all((each.get("conditions") or {}).get("ready", True) for each in endpoints)

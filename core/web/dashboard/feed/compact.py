@@ -38,7 +38,7 @@ from core.lib.kube.objects import Obj, annotations_of, condition, controller_of,
 from core.lib.kube.pods import address_count, held_by, is_finished, pod_cidr
 from core.lib.kube.podsummary import summary
 from core.lib.kube.quantities import milli, whole
-from core.lib.kube.services import target_pod
+from core.lib.kube.services import routed_endpoints, target_pod
 from core.lib.kube.storage import phase_of as volume_phase
 from core.lib.kube.taints import taints_of
 from core.lib.kube.times import parse_timestamp
@@ -204,7 +204,7 @@ def service(obj: Obj) -> Compact:
 
 def endpointslice(obj: Obj) -> Compact:
     """Which pods are behind its Service, how many endpoints there are, and how many of them get connections."""
-    endpoints = obj.get("endpoints") or ()
+    endpoints = routed_endpoints(obj)
     unready = [entry for entry in endpoints if (entry.get("conditions") or {}).get("ready") is False]
     return {
         "service": labels_of(obj).get(SERVICE_NAME, ""),

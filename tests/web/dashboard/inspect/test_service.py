@@ -4,9 +4,11 @@ from dataclasses import replace
 
 import pytest
 
+from core.analysis.why.endpoints import served_services
 from core.kubernetes.runtime import Disk
 from core.kubernetes.runtime.records import Rules
 from core.lib.kube.objects import Key
+from core.web.dashboard.feed.compact import endpointslice
 from core.web.dashboard.inspect.service import facts, words
 from core.web.dashboard.inspect.service.facts import Endpoint, Service
 from core.web.dashboard.inspect.service.panel import service, services
@@ -86,6 +88,16 @@ def test_endpoints_come_from_the_slices_of_its_name() -> None:
     found = facts.read(scene(WEB_OBJECT, WEB_SLICE, make_slice("shop").endpoint("10.244.1.9").obj()), "default", "web")
     assert [(one.address, one.is_ready) for one in found.endpoints] == [("10.244.1.2", True), ("10.244.1.3", False)]
     assert (found.ready, found.ports, found.selector) == (1, ("80 → 8080",), "app=web")
+
+
+@pytest.mark.parametrize(
+    ("kind", "address", "count"), [("IPv4", "10.0.0.1", 1), ("IPv6", "fd00::1", 0), ("FQDN", "a.example", 0)]
+)
+def test_only_the_endpoints_that_kube_proxy_uses_count(kind: str, address: str, count: int) -> None:
+    piece = make_slice("web").endpoint(address).obj() | {"addressType": kind}
+    found = facts.read(scene(WEB_OBJECT, piece), "default", "web")
+    assert (found.ready, len(found.endpoints)) == (count, count)
+    assert (endpointslice(piece)["ready"], len(served_services([piece]))) == (count, count)
 
 
 def test_requests_are_turned_up_by_click_and_off() -> None:
