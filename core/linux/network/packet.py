@@ -19,6 +19,7 @@ from core.lib.impairments.links import Active
 from core.lib.kube.objects import key_of
 from core.lib.kube.stops import Stop
 from core.lib.language import noted
+from core.linux.kernel.interfaces import TCP
 from core.linux.network.addresses import gateway, is_in_cluster, is_loopback
 from core.linux.network.objects import services_by_address
 from core.linux.network.places import NO_LISTENER, OUTSIDE, RECEIVED, RETURNS, Places, route
@@ -124,7 +125,8 @@ class _Walker(Places):
         packet = packet._replace(source=packet.destination)
         self.hop(node.name, "lo", (IN_POD if isinstance(home, Pod) else IN_NODE).format(name=home.name), packet)
         self.result.receiver, self.result.seen = home.name, packet
-        if not home.listens(packet.protocol, packet.port):
+        is_loopback_port = isinstance(home, Node) and packet.protocol == TCP and packet.port in home.loopback_ports
+        if not (is_loopback_port or home.listens(packet.protocol, packet.port)):
             self.hop(node.name, "lo", NO_LISTENER.format(receiver=home.name, port=packet.port), packet)
             return self.stop(WalkResult.REFUSED, Stop.CLOSED_LOCALHOST)
         self.hop(node.name, "lo", RETURNS, packet.answer())

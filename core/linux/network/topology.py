@@ -79,6 +79,7 @@ class Node:
     portals   by port, those of a kube-proxy in userspace mode, while its process lives
     frozen    ports of processes that are paused: the kernel takes connections for them, and they wait
     turns     by port of a portal, how many connections it has passed on
+    loopback_ports   the TCP ports that are open only on its loopback interface
     host_port   returns the Pod address and port to which (address, protocol, port) is mapped
     """
 
@@ -93,6 +94,7 @@ class Node:
     frozen: frozenset[int] = frozenset()
     turns: dict[str, int] = field(default_factory=dict)
     host_port: Callable[[str, str, int], tuple[str, int] | None] = lambda address, protocol, port: None
+    loopback_ports: frozenset[int] = frozenset()
 
     def owns(self, address: str) -> bool:
         """Whether an interface of the node itself has it: eth0, or the bridge of its pods."""

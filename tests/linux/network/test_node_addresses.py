@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support.linux.network.connections import ACCOUNT, pod, receivers, sh
+from tests.support.linux.network.connections import ACCOUNT, do, pod, receivers, sh
 from tests.support.linux.network.connections import world as world
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -21,6 +21,16 @@ def test_localhost_in_the_network_of_a_node_has_its_ports(world):
     assert sh(world, "curl -sk https://localhost:10250/healthz", "host") == "Unauthorized"
     assert sh(world, "curl -s localhost:82", "host") == "exit 7"
     assert sh(world, "curl -s localhost:30080") == "exit 7"
+
+
+def test_the_kubelets_health_port_is_open_only_on_its_localhost(world):
+    world.create("pods", pod("host", "worker-1", "nicolaka/netshoot", "sleep infinity", hostNetwork=True))
+    world.run(5)
+    assert sh(world, "curl -s 127.0.0.1:10248/healthz", "host") == "ok"
+    assert sh(world, "curl -s worker-1:10248/healthz", "host") == "exit 7"
+    assert sh(world, "curl -s 127.0.0.1:10248/healthz") == "exit 7"
+    do(world, "kill", "kubelet/worker-1")
+    assert sh(world, "curl -s 127.0.0.1:10248/healthz", "host") == "exit 7"
 
 
 def test_a_pod_is_an_external_client_of_another_node(world):

@@ -20,7 +20,7 @@ from core.lib.kube import gateways
 from core.lib.kube.failed_calls import FailedCall
 from core.lib.kube.ingresses import INGRESS_CLASSES, INGRESSES
 from core.lib.kube.objects import Obj, key_of
-from core.lib.kube.services import has_virtual_ip
+from core.lib.kube.services import has_virtual_ip, routed_endpoints
 from core.lib.kube.stops import Stop
 from core.lib.kube.wellknown import API_SERVER_ADDRESS
 from core.linux.kernel.clock import microseconds
@@ -49,7 +49,7 @@ from core.simulator.engine.nodes.network_changes import NetworkChanges
 from core.simulator.engine.nodes.network_servers import BuiltinServers
 from core.simulator.engine.nodes.rejected_calls import PROXIES, rejected_call
 from core.simulator.engine.nodes.route_cache import RouteCache, Walked
-from core.simulator.engine.nodes.topology import DAEMONS, ClusterTopology, Sources
+from core.simulator.engine.nodes.topology import DAEMONS, KUBELET_HEALTH_PORT, ClusterTopology, Sources
 
 RESOURCES = (
     "pods",
@@ -279,7 +279,7 @@ class ClusterNetwork:
     def _entry_nodes(self, service: Obj) -> Sequence[str]:
         """Steady load takes a route from each of these nodes to each endpoint, so a large Service gets fewer."""
         pieces = self.objects.find(SLICES, slices_by_service, str(key_of(service)))
-        endpoints = sum(len(piece.get("endpoints") or ()) for piece in pieces)
+        endpoints = sum(len(routed_endpoints(piece)) for piece in pieces)
         most = min(max(ENDPOINTS_MAX // 4 // max(endpoints, 1), 1), ENTRY_NODES_MAX)
         nodes = self._joined_nodes()
         return nodes[:: ceil(len(nodes) / most)]
@@ -312,7 +312,7 @@ class ClusterNetwork:
         nodes = self._joined_nodes()
         if service["spec"].get("externalTrafficPolicy") == "Local":
             pieces = self.objects.find(SLICES, slices_by_service, str(key_of(service)))
-            endpoints = (each for piece in pieces for each in piece.get("endpoints") or ())
+            endpoints = (each for piece in pieces for each in routed_endpoints(piece))
             ready = {each.get("nodeName", "") for each in endpoints if (each.get("conditions") or {}).get("ready")}
             nodes = sorted(filter(self.sources.is_up, ready)) or nodes
         return draw.choice(nodes) if nodes else ""
@@ -394,7 +394,8 @@ def _route_of(topology: ClusterTopology, walk: Walk, last: Packet, service: str)
     if walk.verdict is WalkResult.UNREACHABLE and not is_in_cluster(address):
         route = Route(address=address, port=last.port, service=service, notice=NO_INTERNET)
         return route.stopped(Errno.ENETUNREACH, Stop(walk.stop), walk.stop_detail)
-    if is_loopback(address) and last.port not in DAEMONS.values():  # the kernel has found no listener
+    is_daemon = last.port in (*DAEMONS.values(), KUBELET_HEALTH_PORT)
+    if is_loopback(address) and not is_daemon:  # the kernel has found no listener
         route = Route(address=address, port=last.port, service=service)
         return route.stopped(Errno.ECONNREFUSED, Stop(walk.stop or Stop.CLOSED_LOCALHOST), walk.stop_detail)
     sandbox = topology.sandbox_at(address, last.protocol, last.port)

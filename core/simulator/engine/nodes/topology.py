@@ -144,6 +144,8 @@ class ClusterTopology(Network):
             }
             states |= dict.fromkeys(node.portals, proxy)
         node.frozen = frozenset(port for port, state in states.items() if state == State.PAUSED)
+        if states[DAEMONS["kubelet"]] == State.RUNNING:
+            node.loopback_ports = frozenset({KUBELET_HEALTH_PORT})
         node.listens = partial(self._node_listens, node.address, states)
         node.host_port = partial(self._host_port, name)
         return node
