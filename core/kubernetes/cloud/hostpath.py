@@ -32,6 +32,7 @@ from core.lib.kube.wellknown import HOSTNAME
 from core.lib.language import noted
 
 CLASS_CREATED = 'cluster-viz created the StorageClass "{name}", which some clusters have from the start'
+RECORD_NAMESPACE, RECORD_NAME = "kube-system", "created-storage-class.{name}"
 
 
 class HostPathProvisioner(Reconciler):
@@ -59,7 +60,7 @@ class HostPathProvisioner(Reconciler):
         """Provision a hostPath volume for a claim, or delete a released volume whose reclaim policy is Delete."""
         if "/" in key:
             claim = self.claims.by_key(key)
-            if claim is not None and self._lacks_local_class(claim):
+            if claim is not None and self._lacks_local_class(claim) and not await self._was_created(class_of(claim)):
                 await self._create_class(claim)
             return await self._provision(claim) if claim is not None and provisioner_of(claim) in DIRECTORIES else None
         volume = self.volumes.get("", key)
@@ -79,8 +80,16 @@ class HostPathProvisioner(Reconciler):
             return False
         return all(class_of(volume) != name for volume in self.volumes)
 
+    async def _was_created(self, name: str) -> bool:
+        """Return whether this controller has created a StorageClass before, which a user must then have deleted."""
+        try:
+            await self.client.get("configmaps", RECORD_NAMESPACE, RECORD_NAME.format(name=name))
+        except NotFound:
+            return False
+        return True
+
     async def _create_class(self, claim: Obj) -> None:
-        """Create the well-known local StorageClass that a claim names.
+        """Create the well-known local StorageClass that a claim names, and record that in a ConfigMap.
 
         These classes are created on demand, because many exercises create one with the same name.
         """
@@ -90,6 +99,9 @@ class HostPathProvisioner(Reconciler):
         with suppress(AlreadyExists):
             await self.client.create(CLASSES, body | {"provisioner": provisioner, "volumeBindingMode": mode})
             self.events.normal(claim, "SimulatedStorageClass", CLASS_CREATED.format(name=name))
+        metadata = {"namespace": RECORD_NAMESPACE, "name": RECORD_NAME.format(name=name)}
+        with suppress(AlreadyExists):
+            await self.client.create("configmaps", {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata})
 
     async def _provision(self, claim: Obj) -> Result | None:
         name, provisioner = f"pvc-{claim['metadata']['uid']}", provisioner_of(claim)

@@ -52,3 +52,16 @@ def test_the_class_of_a_local_cluster_appears_when_a_claim_names_it(name):
     assert start_pod(world, "touch /data/file && ls /data") == "file\n"
     assert world.get(CLAIMS, "default", "typo")["status"]["phase"] == "Pending"
     assert "cluster-viz created the StorageClass" in run_kubectl(world, ["describe", "pvc", "data"]).output
+
+
+def test_a_deleted_class_of_a_local_cluster_stays_deleted():
+    world = World(members=1, workers=1)
+    world.create(CLAIMS, make_claim(storageClassName="local-path"))
+    world.run(1)
+    world.api("delete", CLASSES, name="local-path")
+    world.patch(CLAIMS, "default", "data", {"metadata": {"labels": {"edited": "true"}}})
+    world.create(CLAIMS, make_claim("later", storageClassName="local-path"))
+    world.create(CLAIMS, make_claim("other", storageClassName="microk8s-hostpath"))
+    world.run(1)
+    names = {each["metadata"]["name"] for each in world.all(CLASSES)}
+    assert names & {"local-path", "microk8s-hostpath"} == {"microk8s-hostpath"}

@@ -37,6 +37,7 @@ CONTROLLERS: dict[str, tuple[Spec, ...]] = {
         (f"{READ},patch", "", "persistentvolumeclaims"),
         ("patch,update", "", "persistentvolumeclaims/status"),
         (f"{READ},create", "storage.k8s.io", "storageclasses"),
+        ("create,get", "", "configmaps"),
         (f"{READ},patch", "storage.k8s.io", "volumeattachments"),
         ("patch,update", "storage.k8s.io", "volumeattachments/status"),
     ),
