@@ -43,6 +43,34 @@ def test_init_creates_an_empty_cluster_that_machines_can_join():
     run(world, "", "sleep 5; kubectl wait node/worker-2 --for=condition=Ready --timeout=60s")
 
 
+def test_the_phase_certs_creates_the_authorities_that_init_then_uses():
+    world = World(layout="kubeadm", members=1, workers=0)
+    run(world, FIRST, "kubeadm reset --force")
+    assert "couldn't load CA certificate ca" in refused(world, FIRST, "kubeadm init phase certs apiserver")
+    output = run(world, FIRST, "kubeadm init phase certs ca && kubeadm init phase certs etcd-ca")
+    assert re.findall(r'Generating "(.*)"', output) == ["ca", "etcd/ca"]
+
+    output = run(world, FIRST, "kubeadm init phase certs all")
+    assert "Using existing ca certificate authority" in output
+    assert re.findall(r'Generating "(.*)"', output) == [
+        *("apiserver", "apiserver-kubelet-client", "front-proxy-ca", "front-proxy-client"),
+        *("etcd/server", "etcd/peer", "etcd/healthcheck-client", "apiserver-etcd-client", "sa"),
+    ]
+    assert "Generating" not in run(world, FIRST, INIT)
+
+
+def test_init_and_join_need_ip_forwarding():
+    world = World(layout="kubeadm", members=1, workers=1)
+    check = "FileContent--proc-sys-net-ipv4-ip_forward"
+    problem = f"{check}]: /proc/sys/net/ipv4/ip_forward contents are not set to 1"
+    join = run(world, FIRST, "kubeadm token create --print-join-command").strip()
+    reset = "kubeadm reset --force; sysctl -w net.ipv4.ip_forward=0"
+    assert f"[ERROR {problem}" in refused(world, "worker-1", f"{reset}; {join}")
+    run(world, "", "kubectl delete node worker-1")
+    assert f"[WARNING {problem}" in run(world, "worker-1", f"{join} --ignore-preflight-errors={check}")
+    assert f"[ERROR {problem}" in refused(world, FIRST, f"{reset}; {INIT}")
+
+
 @pytest.mark.soak
 def test_init_reads_a_configuration_file_after_an_interrupted_attempt():
     world = World(layout="kubeadm", members=1, workers=0)

@@ -1,4 +1,4 @@
-"""`kubeadm certs check-expiration` and `renew`, and the phases of `kubeadm init` that replace a deleted certificate."""
+"""`kubeadm certs check-expiration` and `renew`, and the certificates and kubeconfigs that `kubeadm init` issues."""
 
 from collections.abc import Sequence
 from datetime import UTC, datetime
@@ -74,15 +74,6 @@ def renew_certificate(system: System, name: str, validity: float) -> bool:
     return bool(files)
 
 
-def generate_certificates(system: System, options: Options) -> None:
-    """Issue the certificates that are missing from the PKI directory."""
-    offered = {name: name for name, leaf in LEAVES.items() if not leaf.is_embedded}
-    chosen = choose(options, "init phase certs", offered)
-    configuration.refuse_mixing(options, NAME_FLAGS)
-    config = configuration.from_options(system, options)
-    issue_missing(system, chosen, config.validity, given_names(options) or config.extra_names)
-
-
 def given_names(options: Options) -> list[str]:
     """Return the names that flags add to the API server's certificate."""
     given = [name for flag in NAME_FLAGS for value in options.all(flag) for name in value.split(",") if name]
@@ -144,7 +135,7 @@ def short_duration(seconds: float) -> str:
 
 
 def choose(options: Options, command: str, offered: dict[str, str]) -> list[str]:
-    """Return the names of the LEAVES that the operand stands for."""
+    """Return the values of `offered` that the operand stands for."""
     word = "".join(options.operands)
     if word == "all":
         return list(offered.values())

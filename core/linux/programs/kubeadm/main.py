@@ -10,6 +10,7 @@ from core.linux.kernel.calls import System
 from core.linux.kernel.encoding import to_text
 from core.linux.programs.kubeadm import (
     certs,
+    certs_phase,
     init,
     join,
     node,
@@ -67,7 +68,7 @@ COMMANDS = {
         f"config=FILE {IGNORE}",
     ),
     "init phase certs": Command(
-        certs.generate_certificates,
+        certs_phase.generate,
         "Generate missing certificates",
         "config=FILE apiserver-advertise-address=IP apiserver-cert-extra-sans=NAMES",
         "NAME|all",

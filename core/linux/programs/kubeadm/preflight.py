@@ -10,6 +10,7 @@ from core.linux.programs.kubeadm.node import KubeadmError
 from core.linux.programs.options import Options
 
 HINT = "[preflight] If you know what you are doing, you can make a check non-fatal with `--ignore-preflight-errors=...`"
+IP_FORWARD = "/proc/sys/net/ipv4/ip_forward"
 
 Failures = Iterator[tuple[str, str]]
 """The name of each check that failed, and its message."""
@@ -55,6 +56,8 @@ def _failures(system: System, *, is_control_plane: bool) -> Failures:
     if kubelet.minor < node.version_of(system, "kubeadm").minor - skew.KUBELET_SKEW:
         too_old = f'Kubelet version "{str(kubelet).removeprefix("v")}" is lower than kubeadm can support'
         yield "KubeletVersion", f"{too_old}. Please upgrade kubelet"
+    if not (node.read(system, IP_FORWARD) or "").startswith("1"):
+        yield f"FileContent-{IP_FORWARD.replace('/', '-')}", f"{IP_FORWARD} contents are not set to 1"
 
 
 def fatal(failures: list[tuple[str, str]]) -> KubeadmError:
