@@ -93,15 +93,25 @@ def test_http_errors_replace_a_share_of_the_responses(world):
     assert sh(world, f"{STATUS} {task_of(world, 'web-1').pod.address}:8080") == "200"
 
 
-@pytest.mark.parametrize("fault", [("delay", "2s"), ("fail-http", "100%"), ("lose", "100%")])
-def test_the_faults_of_a_pod_fail_its_readiness_probe(world, fault):
+@pytest.mark.parametrize(
+    ("way", "fault"),
+    [
+        ("httpGet", ("delay", "2s")),
+        ("httpGet", ("fail-http", "100%")),
+        ("httpGet", ("lose", "100%")),
+        ("tcpSocket", ("delay", "2s")),
+        ("tcpSocket", ("lose", "100%")),
+    ],
+)
+def test_the_faults_of_a_pod_fail_its_readiness_probe(world, way, fault):
     probed = pod("probed", "worker-1", "busybox", SERVE)
-    probed["spec"]["containers"][0]["readinessProbe"] = {"httpGet": {"port": 8080}, "periodSeconds": 2}
+    probed["spec"]["containers"][0]["readinessProbe"] = {way: {"port": 8080}, "periodSeconds": 2}
     world.create("pods", probed)
     world.run(20)
     assert is_true(world.get("pods", "default", "probed"), "Ready")
     do(world, fault[0], "pod/default/probed", fault[1])
     world.run(15)
+    assert not is_true(world.get("pods", "default", "probed"), "Ready")
     assert "An injected fault affects pod/default/probed" in explanation(world, "pod/default/probed")
     do(world, "clear", "pod/default/probed")
     world.run(5)

@@ -10,9 +10,7 @@ from collections.abc import Callable
 from math import inf
 
 from core.lib.impairments import APISERVER, Link, Links
-from core.lib.impairments.kinds.delay import DELAY
 from core.lib.impairments.kinds.isolation import ISOLATION
-from core.lib.impairments.kinds.loss import LOSS
 from core.lib.impairments.links import Active, combined
 from core.linux.kernel.clock import microseconds
 from core.linux.kernel.errors import Errno
@@ -100,12 +98,9 @@ def response_lag(links: Links, client: Pod, server: Pod, connection: Connection,
 
 
 def probe_route(links: Links, pod: Pod, route: Route, chance: Callable[[], random.Random]) -> Route:
-    """Return the route of a probe with the time of its handshake.
-
-    The verbs `delay` and `lose` affect only a probe's data, because exercises depend on that timing.
-    """
+    """Return the route of a probe with the time of its handshake."""
     sent, received = links.faults_with(f"pod/{pod.name}", route.source)
-    link = combined(fault for fault in sent + received if fault.peer or fault.kind not in (DELAY.kind, LOSS.kind))
+    link = combined(sent + received)
     return with_handshake(route, link, TCP, chance()) if link.delay or link.loss else route
 
 
