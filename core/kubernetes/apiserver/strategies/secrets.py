@@ -9,13 +9,19 @@ from core.kubernetes.apiserver.access import tokens
 from core.kubernetes.apiserver.processing.batch import Batch
 from core.kubernetes.apiserver.strategies.base import Strategy
 from core.lib.apimachinery.validation.configuration import ACCOUNT_ANNOTATION
+from core.lib.kube.controlplane import CONTROLLER_MANAGER, ISSUES_NO_TOKENS
 from core.lib.kube.objects import Obj, annotations_of
 from core.lib.kube.times import DAY
 from core.lib.kube.wellknown import TLS_SECRET, TOKEN_SECRET
 from core.lib.kubeadm import pki
+from core.models import Cluster, State
 
 LIFETIME = int(100 * 365 * DAY)
 NO_ACCOUNT = 'cluster-viz: this Secret gets no token, because the ServiceAccount "{name}" does not exist'
+NO_CONTROLLER = (
+    "cluster-viz: this Secret gets no token, because the controller serviceaccount-token is disabled; "
+    "enable it in --controllers, and create the Secret again"
+)
 
 
 class SecretStrategy(Strategy):
@@ -28,6 +34,9 @@ class SecretStrategy(Strategy):
         request, metadata, name = batch.trace.request, obj["metadata"], annotations_of(obj).get(ACCOUNT_ANNOTATION, "")
         if (account := batch.find("serviceaccounts", request.namespace, name)) is None:
             request.warnings.append(NO_ACCOUNT.format(name=name[:253]))
+            return
+        if _is_controller_disabled(batch.transaction.cluster):
+            request.warnings.append(NO_CONTROLLER)
             return
         metadata["uid"] = batch.new_uid()
         metadata["annotations"] = annotations_of(obj) | {
@@ -44,6 +53,14 @@ class SecretStrategy(Strategy):
         return (
             {name: value for name, value in obj.items() if name != "data"} if obj.get("type") == TOKEN_SECRET else obj
         )
+
+
+def _is_controller_disabled(cluster: Cluster) -> bool:
+    """A controller manager restarts when its flags change, so one that still has the controller becomes the leader."""
+    if not cluster.is_kubeadm:
+        return False
+    managers = cluster.components.filter(kind=CONTROLLER_MANAGER, state=State.RUNNING)
+    return bool(managers) and all(each.settings.get(ISSUES_NO_TOKENS) for each in managers)
 
 
 def _token(secret: Obj, account: Obj, batch: Batch) -> str:

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from core.lib.kube.controlplane import CONTROLLER_MANAGER, DISABLED_LOOPS, TERMINATED_PODS_MAX
+from core.lib.kube.controlplane import CONTROLLER_MANAGER, DISABLED_LOOPS, ISSUES_NO_TOKENS, TERMINATED_PODS_MAX
 from core.lib.kube.go.strconv import parse_int
 from core.linux.kernel.calls import System
 from core.linux.programs.control_plane import api_client, component, credentials, flag_files
@@ -35,7 +35,8 @@ CONTROLLERS = {
     "garbage-collector": ("garbagecollector", "garbagecollector"),
     "horizontal-pod-autoscaler": ("horizontalpodautoscaling", "horizontalpodautoscaler"),
     "job": ("job", "job"),
-    "legacy-serviceaccount-token-cleaner": ("", ""),
+    "kube-apiserver-serving-clustertrustbundle-publisher": ("", ""),
+    "legacy-serviceaccount-token-cleaner": ("legacy-service-account-token-cleaner", ""),
     "namespace": ("namespace", "namespace"),
     "node-ipam": ("nodeipam", "node-ipam"),
     "node-lifecycle": ("nodelifecycle", "node"),
@@ -46,9 +47,12 @@ CONTROLLERS = {
     "persistentvolume-protection": ("pv-protection", "pv-protection"),
     "persistentvolumeclaim-protection": ("pvc-protection", "pvc-protection"),
     "pod-garbage-collector": ("podgc", "podgc"),
+    "podcertificaterequest-cleaner": ("", ""),
+    "podgroup-protection": ("", ""),
     "replicaset": ("replicaset", "replicaset"),
     "replicationcontroller": ("replicationcontroller", "replication"),
     "resourceclaim": ("resource-claim-controller", ""),
+    "resourcepoolstatusrequest": ("", ""),
     "resourcequota": ("resourcequota", "resourcequota"),
     "root-ca-certificate-publisher": ("root-ca-cert-publisher", "root-ca-certificate-publisher"),
     "selinux-warning": ("", ""),
@@ -76,6 +80,8 @@ def main(system: System) -> None:
     settings: dict[str, object] = {DISABLED_LOOPS: published(system, "disabled_loops")}
     if (threshold := published(system, TERMINATED_PODS_MAX)) is not None:
         settings[TERMINATED_PODS_MAX] = threshold
+    if system.state.get(ISSUES_NO_TOKENS):  # set before the first commit, so it needs no recorded call
+        settings[ISSUES_NO_TOKENS] = True
     component.supervise(system, CONTROLLER_MANAGER, lambda _: api_client.examine(system, NAME, settings))
     component.say(system, "secure_serving.go:259", "Stopped listening")
 
@@ -106,6 +112,8 @@ def _start(system: System) -> None:
         message = structured("Warning: controller is disabled", controller=f"{name}-controller")
         component.say(system, "controllermanager.go:739", message, WARNING)
     publish(system, disabled_loops=[loop for name in disabled if (loop := CONTROLLERS[name][1])])
+    if "serviceaccount-token" in disabled:
+        publish(system, **{ISSUES_NO_TOKENS: True})
     if GC_THRESHOLD in flags:
         publish(system, **{TERMINATED_PODS_MAX: parse_int(flags[GC_THRESHOLD])})
     api_client.start(system, NAME)
