@@ -375,3 +375,9 @@ def test_a_binding_cannot_give_a_pod_invalid_labels(world, labels):
     world.create("pods", pod("web"))
     with pytest.raises(BadRequest, match=r"metadata\.labels"):
         bind(world, "web", labels)
+
+
+@pytest.mark.parametrize("more", [{}, {"timeAdded": "2026-01-01T00:00:00Z"}, {"value": "mine"}])
+def test_a_new_node_gets_no_second_not_ready_taint(world, more):
+    taints = [{"key": "node.kubernetes.io/not-ready", "effect": "NoSchedule"} | more]
+    assert world.create("nodes", {"metadata": {"name": "copy"}, "spec": {"taints": taints}})["spec"]["taints"] == taints

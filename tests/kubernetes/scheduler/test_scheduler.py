@@ -15,12 +15,13 @@ def world():
 
 
 def add_node(world, builder):
-    """As a kubelet does: register, then report the status."""
+    """As a kubelet does: register, then report the status. The node controller then removes the taint not-ready."""
     wanted = builder.obj()
     node = world.create("nodes", wanted)
     world.api(
         "update", "nodes", "", wanted["metadata"]["name"], node | {"status": wanted["status"]}, subresource="status"
     )
+    world.run()
 
 
 def placed(world):
@@ -74,7 +75,7 @@ def test_new_node_wakes_waiting_pod(world):
     world.create("pods", make_pod("web").obj())
     world.run(30)
     add_node(world, make_node("node-1"))
-    world.run()
+    world.run(2)  # the backoff of its second attempt, which met the taint not-ready
     assert placed(world) == {"web": "node-1"}
 
 

@@ -23,7 +23,7 @@ class TaintNodesByCondition(Plugin):
         assert attempt.obj is not None
         spec = attempt.obj.setdefault("spec", {})
         taints = spec.get("taints") or []
-        if TAINT in taints:
+        if any(TAINT.items() <= taint.items() for taint in taints):
             return None
         spec["taints"] = [*taints, dict(TAINT)]
         return noted("added the taint {taint}", taint=f"{NOT_READY}:{NO_SCHEDULE}")
