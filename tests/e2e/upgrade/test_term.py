@@ -73,7 +73,7 @@ def corrected(rows, *, is_extension_running):
     """Apply the two corrections of 0.7.0: percentages are exact, and an extension reopens the first lab of Student 3."""
     headings, *students = rows
     exact = UNROUNDED | {old.replace(".", ","): new.replace(".", ",") for old, new in UNROUNDED.items()}
-    reopened = {"Pods: status": "in progress", "Pods: minutes spent": "0"}
+    reopened = {"Pods: status": "in progress", "Pods: handed in": "", "Pods: minutes spent": "0"}
     for row in students:
         for index, heading in enumerate(headings):
             if heading.endswith("(%)"):
