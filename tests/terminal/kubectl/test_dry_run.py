@@ -7,6 +7,7 @@ import pytest
 
 from core.lib.kube.go import yaml
 from core.lib.kube.objects import Obj, clone
+from core.lib.kube.timerecord import without_record
 from core.terminal.kubectl.manifest.applying import NEEDS_ACCOUNT, Outcome, apply
 from core.terminal.kubectl.manifest.serialization import Line, compared
 from tests.support.soak import cases
@@ -104,7 +105,7 @@ def shown(outcome: Outcome) -> tuple[object, ...]:
 
 def stored(world: World, outcome: Outcome) -> Obj | None:
     found = [obj for obj in world.all(outcome.document.row.name) if obj["metadata"]["name"] == "shop"]
-    return clone(found[0]) if found else None
+    return clone(without_record(found[0])) if found else None
 
 
 @pytest.mark.parametrize("seed", cases(3, 100))
