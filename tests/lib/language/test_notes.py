@@ -63,7 +63,7 @@ def played() -> tuple[Cluster, list[str]]:
     Cluster.objects.update(paused=True, clock_base=START, watched_until=time.time() + 3600)
     server_of(cluster.pk).stopwatch = zero_stopwatch
     world.create("deployments.apps", WEB)
-    for _ in range(12):
+    for _ in range(6):
         control.step(cluster)
     said = [chaos.start(cluster, text_of("flapping-link"))]
     for words in DONE:
