@@ -75,6 +75,7 @@ class Draft:
     placeholders: Placeholders
     scope: Scope
     omitted: list[str] = field(default_factory=list)
+    _documents: list[tuple[Obj, str]] = field(default_factory=list)
 
     def shown(self, obj: Obj) -> Obj | None:
         """Return an object with placeholders. If the filter cannot read it, list it as omitted instead."""
@@ -84,10 +85,16 @@ class Draft:
         return replaced
 
     def as_text(self) -> str:
-        """Return the description."""
+        """Return the description. Afterward, you can only change the commands and `remove` objects."""
+        self._documents = self._documents or [(obj, as_yaml(obj)) for obj in self.objects]
         script = "".join(f"  > {command}\n" for command in self.commands)
         settings = as_yaml(self.settings) + (script and f"script: |\n{script}")
-        return "---\n".join([settings, *map(as_yaml, self.objects)])
+        return "---\n".join([settings, *(text for _, text in self._documents)])
+
+    def remove(self, obj: Obj) -> None:
+        """Remove the manifest of an object."""
+        self.objects = [each for each in self.objects if argument_of(each) != argument_of(obj)]
+        self._documents = [pair for pair in self._documents if argument_of(pair[0]) != argument_of(obj)]
 
 
 def draft_of(cluster: StoppedCluster, history: History, view: str = "", values: Iterable[Value] = ()) -> Draft:

@@ -95,7 +95,7 @@ def _try(draft: Draft, expected: set[tuple[str, str]], objects: UserObjects) -> 
     description = parse_description(draft.as_text())
 
     def remove(obj: Obj, error: ApiError) -> None:
-        draft.objects = [each for each in draft.objects if _identity(each) != _identity(obj)]
+        draft.remove(obj)
         message = error.message[:SHOWN_MAX]
         draft.omitted.append(NO_OBJECT.format(kind=obj["kind"], name=obj["metadata"]["name"], error=message))
 
@@ -121,10 +121,6 @@ def _try(draft: Draft, expected: set[tuple[str, str]], objects: UserObjects) -> 
             problems = _problems_of(view)
         failing = {key: each for key, each in problems.items() if each.warn_at <= cluster.now()}
         return failing, contents_of(cluster, view, objects, draft.scope)
-
-
-def _identity(obj: Obj) -> tuple[str, str, str]:
-    return obj["kind"], obj["metadata"].get("namespace", ""), obj["metadata"]["name"]
 
 
 def _is_stopped_already(cluster: VirtualCluster, command: str) -> bool:
