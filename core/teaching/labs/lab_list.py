@@ -1,4 +1,4 @@
-"""Numbers and groups the labs for the lab catalog, each with the visitor's progress."""
+"""Groups the labs for the lab catalog, each with the visitor's progress."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -13,32 +13,19 @@ from core.teaching.topics.topics import LAB
 
 
 @dataclass(frozen=True, slots=True)
-class ListedLab:
-    """A lab, and its position in the catalog."""
-
-    number: int
-    item: Item
-
-
-@dataclass(frozen=True, slots=True)
 class LabList:
     """The labs by part. `next` is the lab to work on, or None if all are finished."""
 
-    parts: list[tuple[Part, list[ListedLab]]]
+    parts: list[tuple[Part, list[Item]]]
     tally: Tally
-    next: ListedLab | None
+    next: Item | None
 
 
 def lab_list(names: Iterable[str], progress: Progress) -> LabList:
     """Return the list of these labs."""
-    parts = [
-        (part, [ListedLab(number, progress.item(LAB, name)) for name, number in part.labs.items()])
-        for part in lab_parts(names)
-    ]
-    by_item = {each.item: each for _, labs in parts for each in labs}
-    tally = Tally(list(by_item))
-    following = tally.next_item()
-    return LabList(parts, tally, by_item[following] if following else None)
+    parts = [(part, [progress.item(LAB, name) for name in part.labs]) for part in lab_parts(names)]
+    tally = Tally([item for _, items in parts for item in items])
+    return LabList(parts, tally, tally.next_item())
 
 
 def visible_labs(request: HttpRequest, progress: Progress) -> Tally:

@@ -18,17 +18,18 @@ from tests.support.teaching.labs.custom_lab import LESSON, write_lab
 pytestmark = pytest.mark.quick
 
 
-def test_labs_are_numbered_through_the_parts_and_added_ones_come_last():
+def test_labs_are_listed_by_part_and_added_ones_come_last():
     parts = lab_parts([*lab_catalog().labs, "mine"])
-    assert next(iter(parts[0].labs)) == INTRODUCTION
-    assert parts[0].labs[INTRODUCTION] == 43
-    appended = {name: part.labs.pop(name) for part in parts[:-1] for name in APPENDED if name in part.labs}
-    assert appended == {name: number for number, name in enumerate(APPENDED, 43)}
-    assert list(parts[0].labs.items())[:3] == [("basics-pods", 1), ("basics-namespaces", 35), ("basics-deployments", 2)]
-    parts[3].labs["basics-namespaces"] = parts[0].labs.pop("basics-namespaces")
-    assert [tuple(part.labs) for part in parts] == [*PARTS.values(), ("mine",)]
-    assert [min(part.labs.values()) for part in parts[:4]] == [1, 7, 19, 27]
-    assert parts[-1].labs == {"mine": len(lab_catalog().labs) + 1}
+    assert parts[0].labs[:4] == [INTRODUCTION, "basics-pods", "basics-namespaces", "basics-deployments"]
+    assert sorted(name for part in parts[:-1] for name in part.labs) == sorted(ORDER)
+    parts[0].labs.remove("basics-namespaces")
+    parts[3].labs.append("basics-namespaces")
+    assert [tuple(name for name in part.labs if name not in APPENDED) for part in parts] == [*PARTS.values(), ("mine",)]
+
+
+def test_labs_keep_the_numbers_that_lessons_refer_to():
+    assert [ORDER.index(labs[0]) + 1 for labs in PARTS.values()] == [1, 7, 19, 27, 36]
+    assert ORDER[42:] == tuple(APPENDED)
 
 
 def test_no_built_in_lab_takes_the_name_that_a_teacher_would_choose(tmp_path, settings):
@@ -79,7 +80,8 @@ def test_only_commands_can_be_run_in_the_terminal():
 
 
 @pytest.mark.django_db
-def test_the_catalog_states_a_number_as_a_name_and_not_as_a_position(client):
+def test_the_catalog_shows_no_number_that_differs_from_its_order(client):
     page = client.get("/labs/").text
     assert set(re.findall(r'class="lab-number[^>]*>([^<]*)', page)) == {""}
-    assert re.findall(r"Lab (\d+) ·", page)[:4] == ["43", "1", "35", "2"]
+    assert re.findall(r"Lab \d+", page) == []
+    assert re.findall(r'<li id="lab-([^"]+)', page)[:2] == [INTRODUCTION, "basics-pods"]

@@ -40,7 +40,7 @@ def test_next_lab(runs: list[tuple[int, bool]], finished: int, following: int | 
     made = [run_of(labs[number - 1], is_finished=done, moved=at) for at, (number, done) in enumerate(runs)]
     attempts = [Attempt(run, run.lab, 1 + run.moved) for run in (*made, LabRun(lab="removed", moved=99))]
     found = lab_list([lab.name for lab in labs], Progress(attempts))
-    assert (found.tally.passed, found.next and found.next.number) == (finished, following)
+    assert (found.tally.passed, found.next and found.next.name) == (finished, following and labs[following - 1].name)
 
 
 @pytest.mark.django_db(transaction=True)

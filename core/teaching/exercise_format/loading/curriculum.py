@@ -1,6 +1,7 @@
 """The order of the built-in labs, and the parts into which the lab catalog groups them.
 
-A lab's number is its position in the catalog. Nothing stores it, and the number in a folder's name does not affect it.
+A lab's number is its position in `ORDER`. Lessons and the search use it, but no page shows it, because the catalog has
+another order. Nothing stores it, and the number in a folder's name does not affect it.
 """
 
 from collections.abc import Iterable
@@ -95,23 +96,20 @@ HEADINGS = {
 
 
 class Part(NamedTuple):
-    """A group of labs. `name` is a key of HEADINGS; `title` and `about` are in the reader's language.
-
-    `labs` maps each lab's name to its position in the catalog, from 1.
-    """
+    """A group of labs. `name` is a key of HEADINGS; `title` and `about` are in the reader's language."""
 
     name: str
     title: str
     about: str
-    labs: dict[str, int]
+    labs: list[str]
 
 
 def lab_parts(labs: Iterable[str]) -> list[Part]:
-    """Number the lab names of the catalog and group them. A part without labs is left out."""
-    parts = {name: Part(name, tr(title), tr(about), {}) for name, (title, about) in HEADINGS.items()}
+    """Order the lab names of the catalog and group them. A part without labs is left out."""
+    parts = {name: Part(name, tr(title), tr(about), []) for name, (title, about) in HEADINGS.items()}
     numbers = {lab: number for number, lab in enumerate(labs, 1)}
     positions = {lab: numbers.get(LISTED_WITH.get(lab, lab), 0) for lab in numbers}
     for lab in sorted(numbers, key=lambda lab: (lab != INTRODUCTION, positions[lab])):
         part = next((name for name, names in PARTS.items() if LISTED_WITH.get(lab, lab) in names), "added")
-        parts[part].labs[lab] = numbers[lab]
+        parts[part].labs.append(lab)
     return [part for part in parts.values() if part.labs]
