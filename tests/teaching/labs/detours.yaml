@@ -606,3 +606,14 @@
   - kubectl create deployment web --image=nginx:1.27
   shows: control-plane-1 is powered off
   hides: Start it again
+- lab: 10-when-a-node-dies
+  step: 10
+  name: waits for the eviction
+  do:
+  - >-
+    kubectl patch deployment payments -p '{"spec": {"template": {"spec": {"tolerations": [{"key": "node.kubernetes.io/unreachable",
+    "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 20}]}}}}'
+  - run 8s
+  - kill node/worker-3
+  shows: "[x] The Pod template allows an eviction"
+  hides: lacks a setting

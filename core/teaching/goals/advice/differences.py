@@ -37,6 +37,7 @@ WITHOUT_EXPECTED = {VALUE: UNMET, SUBJECT: UNMET, NO_ENTRY: OTHER_KEYS, NO_KEY: 
 MAPS = ("data", "labels", "selector", "matchLabels", "nodeSelector", "hard")  # the user chooses their keys
 INDEXED = "[]"  # stands in for the variable of an object that an index selects
 IDENTITY = (("metadata", "name"), ("metadata", "namespace"), ("name",), ("namespace",), ("resource",), ("did",))
+DELETION = ("metadata", "deletionTimestamp")  # a deletion or an eviction sets it, so it is no setting
 
 
 class Difference(NamedTuple):
@@ -192,7 +193,7 @@ class Search:
             (actual, wanted), pattern = node.children, EXPECTED[node.value]
             if actual.kind is Kind.LITERAL and node.value in MIRRORED:
                 actual, wanted, pattern = node.children[1], actual, MIRRORED[node.value]
-        if not (path := self._path(actual)) or path in IDENTITY or path in (("at",), ("by",)):
+        if not (path := self._path(actual)) or path in IDENTITY or path in (("at",), ("by",), DELETION):
             return Difference()
         if wanted and (other := Difference(OTHER_VALUE, self._path(wanted) or ())).is_status:
             return other  # a status is no value to set
