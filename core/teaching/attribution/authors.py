@@ -10,13 +10,15 @@ from math import inf
 from typing import Any
 
 import orjson
-from django.db.models import Q, QuerySet
+from django.db.models import Q, QuerySet, TextField
+from django.db.models.fields.json import KT
+from django.db.models.functions import Cast
 
 from core.analysis.readmodel.cluster_view import ClusterView, Objects
 from core.analysis.readmodel.hidden_components import is_visible
 from core.analysis.readmodel.history import name_of, path_of
 from core.journal.actors import TEACHER
-from core.journal.events import AdmissionSwitched, ComponentChanged, EtcdChanged, Intervened, ShellUsed
+from core.journal.events import AdmissionSwitched, ComponentChanged, EtcdChanged, Intervened, RequestAnswered, ShellUsed
 from core.journal.reading import Entry, of_kinds
 from core.kubernetes.apiserver.store.retained import RetainedObjects
 from core.lib.kube.objects import Obj, is_deleting
@@ -33,6 +35,8 @@ from core.teaching.attribution.teacher_writes import SYSTEM, TeacherWrites, Writ
 __all__ = ["FAULT_KINDS", "OF_CLIENTS", "SYSTEM", "Attribution", "has_acted", "has_client_write", "teacher_faults"]
 
 BATCH = 500  # revisions in one query
+REQUESTS_MAX = 30
+WRITE_VERBS = ("create", "update", "patch", "delete")
 INSTANT = 1e-4  # virtual seconds
 FAULT_KINDS = (Intervened.kind, ComponentChanged.kind, AdmissionSwitched.kind, EtcdChanged.kind)
 OF_CLIENTS = Q(cause__in=(BY_CLIENT, BY_INSTRUCTOR)) | ~Q(actor__startswith=SYSTEM)
@@ -177,6 +181,23 @@ def last_student_write(cluster: Cluster, after: int, address: tuple[str, str, st
     """Return the revision of the student's last write to an object since the revision `after`, or 0."""
     writes = _student_writes(cluster.pk).filter(revision__gt=after, key__endswith=f"/{path_of(*address)}")
     return writes.order_by("-revision").values_list("revision", flat=True).first() or 0
+
+
+def student_requests(cluster: Cluster, seq: int) -> list[RequestAnswered]:
+    """Return the student's newest write requests after the journal entry `seq`, newest first.
+
+    The journal has requests only while a dashboard is open. Those under a component's user name are left out.
+    """
+    requests = (RequestAnswered.from_wire(data) for (data,) in _write_requests(cluster.pk, seq))
+    return [request for request in requests if request.cause != BY_INSTRUCTOR]
+
+
+@prepared
+def _write_requests(cluster_id: int, after: int) -> QuerySet[JournalEntry, Any]:
+    requests = JournalEntry.objects.filter(cluster_id=cluster_id, kind=RequestAnswered.kind, seq__gt=after)
+    of_people = requests.exclude(actor__startswith=SYSTEM)
+    writes = of_people.alias(verb=Cast(KT("data__verb"), TextField())).filter(verb__in=WRITE_VERBS)
+    return writes.order_by("-seq").values_list("data")[:REQUESTS_MAX]
 
 
 def student_writes_to(view: ClusterView, resource: str) -> Iterator[Write]:

@@ -40,6 +40,7 @@ class Inputs:
     resources    the resources whose objects or history were read
     kinds        the kinds of journal entry that were read
     has_actions  whether it matters if a person writes an object or injects a fault
+    has_requests  whether it matters if the student sends a write that changes nothing
     has_instructor  whether an instructor has acted in the cluster, so that any write by a person matters
     is_volatile  whether something else was read, such as the time, the status or the network
     home         the id and the revision of the home directory, if it was read
@@ -49,6 +50,7 @@ class Inputs:
     resources: set[str] = field(default_factory=set)
     kinds: set[str] = field(default_factory=set)
     has_actions: bool = False
+    has_requests: bool = False
     has_instructor: bool = False
     is_volatile: bool = False
     home: tuple[int, int] | None = None
@@ -78,6 +80,7 @@ class Inputs:
         return (
             _any_exists(cluster.pk, writes + entries)
             or (self.has_actions and (has_writes or has_entries) and authors.has_acted(cluster, revision, seq))
+            or (self.has_requests and has_entries and bool(authors.student_requests(cluster, seq)))
             or (self.has_instructor and has_writes and authors.has_client_write(cluster, revision))
         )
 

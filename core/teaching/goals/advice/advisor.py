@@ -6,6 +6,7 @@ from dataclasses import replace
 from functools import cached_property
 
 from core.analysis.references.model import Address, Kind
+from core.journal.events import RequestAnswered
 from core.lib.kube import unreadable
 from core.lib.kube.objects import Obj, controller_of, is_deleting, key_of
 from core.lib.kube.pods import is_ready
@@ -23,7 +24,7 @@ from core.teaching.expressions.cel_context import CelContext
 from core.teaching.expressions.compiling import Expression, stored_name
 from core.teaching.expressions.variables import VARIABLES
 from core.teaching.goals.advice import differences
-from core.teaching.goals.advice.behavior import HELM_RECORD, Behavior
+from core.teaching.goals.advice.behavior import HELM_RECORD, ON_REJECTION, Behavior
 from core.teaching.goals.advice.changes import outdated
 from core.teaching.goals.advice.commands import Commands
 from core.teaching.goals.advice.components import is_about_waiting, stopped_component, unaffected_component
@@ -41,6 +42,7 @@ from core.teaching.goals.advice.near_misses import (
     other_object,
 )
 from core.teaching.goals.advice.obstacles import has_new_container
+from core.teaching.goals.advice.refusals import open_refusal, refusal_advice
 from core.teaching.goals.advice.statuses import reported_status, wrong_replicas
 from core.teaching.goals.advice.targets import Target, is_about_settings, mentions, subject_targets, targets_of
 from core.teaching.goals.advice.violations import violation
@@ -82,6 +84,15 @@ class Advisor:
         """What the cluster did with them."""
         own = [each for each in self.changed if not each[2].startswith(HELM_RECORD)]
         return Behavior(self.context, own, self.is_puzzle, self.is_visitor, has_release=own != self.changed)
+
+    @cached_property
+    def refusal(self) -> RequestAnswered | None:
+        """The student's rejected write, unless the step asks for one. Its error can quote a Secret."""
+        goals = _expressions(self.step)
+        is_expected = any(ON_REJECTION.search(goal.text) for goal in goals)
+        if is_expected or self.is_visitor or not isinstance(self.step, ActStep):
+            return None
+        return open_refusal(self.context, goals)
 
     @cached_property
     def strays(self) -> list[Address]:
@@ -145,6 +156,8 @@ class Advisor:
             parts = self._outcome(goal, finding)
         if isinstance(goal, Must | CheckedGoal):
             parts += self.behavior.meaning(goal.that if isinstance(goal, Must) else None, _requested(self.step), parts)
+        if self.refusal:
+            parts = [refusal_advice(self.refusal), *parts]
         return (self.commands.reasons(goal, self.changed) if self.commands else []) + parts, references
 
     def _not_yet_shown(self, parts: Sequence[Advice]) -> list[Advice]:
@@ -244,6 +257,8 @@ class Advisor:
     def _absence(self, target: Target, strays: Sequence[Address]) -> Advice | None:
         resource, revision = deletion(self.context, target)
         words = {"kind": self.context.view.registry.by_name[resource].kind, "name": target.name}
+        if self.refusal and (self.refusal.verb, self.refusal.resource) == ("create", resource):
+            return refusal_advice(self.refusal)  # the student has just tried to create it
         if revision > self.context.since.revision:
             return Advice(DELETED.format(**words))
         if self.step.setup or (target.is_owner and not revision):  # a set-up can delete it on purpose

@@ -1,4 +1,4 @@
-"""Says why a kubectl command has changed nothing: it was a dry run, or it matched no object."""
+"""Says why a kubectl command has changed nothing: it was a dry run, its file is invalid, or it matched no object."""
 
 import re
 from collections.abc import Sequence
@@ -16,7 +16,7 @@ from core.teaching.expressions.cel_context import CelContext
 from core.teaching.expressions.last_command import TypedCommand
 from core.teaching.expressions.mismatch import excerpt
 from core.teaching.goals.advice.effects import evictable_workloads
-from core.teaching.goals.advice.manifests import other_edited_file, unchanged_file
+from core.teaching.goals.advice.manifests import invalid_file, other_edited_file, unchanged_file
 from core.terminal.kubectl.cli.arguments import Command
 from core.terminal.kubectl.cli.grammar import parse_command
 from core.terminal.kubectl.cli.invocation import Failed, kind_of
@@ -37,6 +37,7 @@ EXISTS = noted("The {kind} {name} already existed, so your command did not creat
 
 BY_NAME = ("delete", "label", "annotate", "scale", "patch", "edit", "expose", "autoscale", "set", "rollout")
 BY_POD_NAME = ("exec", "debug", "attach", "logs", "port-forward", "run")
+SENDS_FILE = ("apply", "create", "replace")
 SWITCHES_CONTEXT = re.compile(r"set-context|use-context|kubens|kubectx")
 
 
@@ -55,6 +56,8 @@ def kubectl_reason(
         if command.verb == "drain" and command.names:
             remaining = evictable_workloads(context, command.names[0])
             return NOT_DRAINED.format(name=command.names[0], found=remaining) if remaining else ""
+        if command.verb in SENDS_FILE and (error := invalid_file(context, command.value("filename"))):
+            return error
         if command.verb == "apply":
             name = command.value("filename") or command.value("kustomize")
             return "" if changed else other_edited_file(context, name, since) or unchanged_file(context, name)

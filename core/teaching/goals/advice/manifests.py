@@ -21,6 +21,7 @@ SET_BY_CLUSTER = ("status", "resourceVersion", "generation", "managedFields", "a
 
 UNAPPLIED = noted("Your change to {verbatim} is only in that file. Saving a file does not change the cluster.")
 NOT_APPLIED = noted("Applying “{found}” changed nothing. Your last edit is outside that path, in {verbatim}.")
+INVALID = noted("The file {name} has an error in line {count}: “{verbatim}”")
 UNCHANGED = noted("The file {verbatim} describes what the cluster already has, so applying it changed nothing.")
 
 
@@ -48,6 +49,17 @@ def other_edited_file(context: CelContext, name: str, since: float) -> str:
     if not (newest and applied) or newest in applied:
         return ""
     return NOT_APPLIED.format(found=excerpt(name), verbatim=excerpt(f"~{newest}"))
+
+
+def invalid_file(context: CelContext, name: str) -> str:
+    """Report the first error of a manifest that kubectl cannot parse, and therefore never sends."""
+    found = _file(context, name)
+    if found is None or len(found[1].data) > SIZE_MAX:
+        return ""
+    _, errors = parse(to_text(found[1].data))
+    if not errors:
+        return ""
+    return INVALID.format(name=excerpt(f"~{found[0]}"), count=errors[0].line, verbatim=excerpt(errors[0].message))
 
 
 def unchanged_file(context: CelContext, name: str) -> str:
