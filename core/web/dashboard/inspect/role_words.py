@@ -37,7 +37,7 @@ WORDS = {
         tab=marked("Scheduler"),
         name=marked("Scheduler"),
         title=marked("You are the scheduler"),
-        instruction=marked("Give each waiting Pod a node."),
+        instruction=marked("Choose a node for a waiting Pod."),
         job=marked("Watches for Pods without a node, and chooses a node for each."),
         idle=marked("The scheduler watches for Pods without a node, and there are none."),
     ),

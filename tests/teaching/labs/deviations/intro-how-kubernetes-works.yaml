@@ -113,3 +113,19 @@
   do:
     - kill scheduler
   shows: part of the control plane is off
+
+- lab: intro-how-kubernetes-works
+  step: challenge
+  name: challenge, scaled before the kill
+  do:
+    - kubectl scale deployment web --replicas=4
+    - run 5s
+    - kill LEADER
+  shows: select + again
+
+- lab: intro-how-kubernetes-works
+  step: start
+  name: start, the set-up has replaced a Pod
+  do:
+    - kubectl annotate namespace default pod-replaced=true
+  shows: The lab has replaced one

@@ -19,7 +19,7 @@ CARDS = {
     ),
     ManualRole.SCHEDULER: (
         "You are the scheduler",
-        "Give each waiting Pod a node.",
+        "Choose a node for a waiting Pod.",
         "watches for Pods without a node, and there are none.",
     ),
     ManualRole.ENDPOINT_SLICE: (
