@@ -28,6 +28,7 @@ def context_of(session: LabSession, record: Record) -> dict[str, Any]:
         "can_start": not preparation.refusal(session, completes=False),
         "can_complete": not preparation.refusal(session, completes=True),
         "is_task": isinstance(step, ActStep),
+        "can_stay_in_place": preparation.can_stay_in_place(session),
         "is_earned": has_passed(records[step.id]),
         "is_done": record.is_supplied and (record.has_work() or record.revealed is not None),
         "open_steps": [each for each in earlier if _is_open(records[each.id])],

@@ -14,18 +14,21 @@ from core.teaching.expressions.cel_context import Mark
 from core.teaching.runs.lab_run import LabSession
 from core.teaching.runs.record_store import with_work
 from core.teaching.runs.records import Record
-from core.terminal.workstation.supplied_files import supply_files
+from core.terminal.workstation.supplied_files import SuppliedFiles, supply_files
 
 OWN_STATE = noted("the lab replaced your work")  # the Checkpoints panel puts "before" in front
 
 
 class PreparedState(NamedTuple):
-    """The cluster and the home directory after a replay, with the record and the answer of each step that it did."""
+    """The cluster and the home directory after a replay, with the record and the answer of each step that it did.
+
+    `files` is None if the replay has continued the learner's own cluster, and has written no file.
+    """
 
     checkpoint: Checkpoint
     records: dict[str, Record]
     answers: list[Any]
-    files: Tree
+    files: Tree | None
 
 
 def can_be_supplied(step: Step) -> bool:
@@ -37,7 +40,7 @@ def apply_state(session: LabSession, prepared: PreparedState) -> None:
     """Replace the cluster, and update the files and records, in the caller's transaction. Raises FilesRefused."""
     run = session.run
     earlier = {path: digest for each in run.steps.values() for path, digest in each.get("supplied_files", {}).items()}
-    files = supply_files(run, prepared.files, earlier)
+    files = SuppliedFiles(earlier, []) if prepared.files is None else supply_files(run, prepared.files, earlier)
     here = _replace_cluster(session, prepared.checkpoint)
     for place, step in enumerate(session.lab.steps):
         if (record := session.record(step)) is None:
@@ -53,6 +56,7 @@ def apply_state(session: LabSession, prepared: PreparedState) -> None:
             record = _completed(step, record, played, prepared.answers[place] if is_revealed else None)
         if place == run.step:
             record = replace(record, prepared=here.seq, supplied_files=files.digests, backups=files.backups)
+            record = replace(record, is_in_place=prepared.files is None)
         if place == run.step and not played:
             record = replace(record, is_supplied=record.revealed is not None)
         run.steps[step.id] = asdict(record)

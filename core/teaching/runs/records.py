@@ -53,6 +53,7 @@ class Record:
     was_supplied  it has ever been supplied
     revealed      the answer that the lab has shown
     is_replayed   a preparation has replaced the history of its pass
+    is_in_place   the last preparation did the task in the student's own cluster, and not in the solution's
     is_ahead      a preparation has taken the cluster back to an earlier step
     work_changes  the ID of the newest checkpoint each time that the cluster gained or lost the step's work
     preparation   the unfinished request to prepare the step; `preparation_error` says why the last one failed
@@ -101,6 +102,7 @@ class Record:
     was_supplied: bool = False
     revealed: Any = None
     is_replayed: bool = False
+    is_in_place: bool = False
     is_ahead: bool = False
     work_changes: list[int] = field(default_factory=list)
     preparation: dict[str, Any] = field(default_factory=dict)

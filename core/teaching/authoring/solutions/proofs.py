@@ -17,6 +17,7 @@ from core.teaching.parsing.fields import find_file, text_of
 from core.teaching.parsing.problems import BadLab, Problems
 from core.teaching.runs.records import has_passed
 from core.teaching.scripts.jobs import Note
+from core.teaching.scripts.scenario import Exchange
 from core.teaching.scripts.script import Script, read_script
 from core.teaching.scripts.virtual_cluster import ScriptFailed, expect
 
@@ -72,6 +73,21 @@ def prove_preparation(folder: Path) -> Iterator[Note]:
                 player.workstation().end_bash()
     except ScriptFailed as error:
         yield Note(f"{error}\n    {PORTABLE}")
+
+
+def commands_of_steps(lab: Lab, script: Script) -> list[list[Exchange]]:
+    """Return the commands that a solution runs in each step, followed by those after the last step."""
+    commands: list[list[Exchange]] = [[] for _ in range(len(lab.steps) + 1)]
+    place = 0
+    for exchange in script.commands:
+        word, _, name = exchange.command.partition(" ")
+        if word == "next":
+            place = min(place + 1, len(lab.steps))
+        elif word == "open" and (target := find_step(lab.steps[place:], name)):
+            place = lab.steps.index(target)
+        else:
+            commands[place].append(exchange)
+    return commands
 
 
 def completed_steps(player: Player, script: Script) -> Iterator[Any]:

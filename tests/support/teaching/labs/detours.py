@@ -4,8 +4,8 @@ import io
 import re
 from dataclasses import replace
 
+from core.teaching.authoring.solutions.proofs import commands_of_steps
 from core.teaching.exercise_format.answer_types import key_of
-from core.teaching.exercise_format.model.lab import find_step
 from core.teaching.exercise_format.steps import ActStep, Observe, Predict
 from core.teaching.runs.grading import grade
 from core.teaching.runs.points import step_points
@@ -23,15 +23,7 @@ def word_of(exchange):
 
 
 def commands_by_step(lab, solution):
-    commands, place = [[] for _ in range(len(lab.steps) + 1)], 0
-    for exchange in solution.commands:
-        if word_of(exchange) == "next":
-            place += 1
-        elif word_of(exchange) == "open":
-            place = lab.steps.index(find_step(lab.steps[place:], exchange.command.removeprefix("open ")))
-        elif word_of(exchange) not in ONLY_PRINT:
-            commands[place].append(exchange)
-    return commands
+    return [[each for each in step if word_of(each) not in ONLY_PRINT] for step in commands_of_steps(lab, solution)]
 
 
 class Account:
@@ -142,7 +134,9 @@ class DetourRun:
         if action in ("prepare", "supply"):
             assert "could not prepare this step" not in self.learner.column
             self.learner.terminal.known.clear()
-            account.worked = set()
+            record = run.steps[self.step.id]
+            at_start = account.worked_by_checkpoint.get(record["kept"], set())
+            account.worked = set(at_start) if record["is_in_place"] else set()
             account.supplied.discard(self.place)
         if action == "prepare":
             account.worked_by_checkpoint[run.steps[self.step.id]["kept"]] = set()
