@@ -3,7 +3,8 @@
     views, forms           the list, and the lab page with its actions
     page                   what a kind of exercise shows differently
     step_state, feedback   the judged step, and what the page says about its goals
-    lab_list, next_item    the numbered labs, and where Continue leads
+    revisits               a step whose cluster has moved on, or has gone back
+    lab_list, next_item    the listed labs, and where Continue leads
     lab_references         the titles of the labs that a lesson refers to
     study, study_views     the lab steps to review after a failure
     learned_commands       *Your commands*

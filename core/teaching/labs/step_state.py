@@ -20,6 +20,7 @@ from core.teaching.exercise_format.steps import Predict
 from core.teaching.expressions.inputs import Inputs
 from core.teaching.labs.feedback import Measurement, measurements, with_useful_reasons
 from core.teaching.labs.page import page_of
+from core.teaching.labs.revisits import MOVED_ON, as_it_was_left, revisit_notice
 from core.teaching.runs import goal_checks
 from core.teaching.runs.lab_run import LabSession, is_revealed
 from core.teaching.runs.records import Fact
@@ -44,6 +45,7 @@ class StepState:
     measurements: tuple[Measurement, ...] = ()
     check_position: int | None = None
     untested: tuple[UntestedPrediction, ...] = ()
+    revisit_notice: str = ""
 
 
 def judge(session: LabSession) -> StepState:
@@ -56,9 +58,12 @@ def judge(session: LabSession) -> StepState:
         preparation.resume(session)
         position, session.inputs.is_volatile = checks.position(session.run.pk) or 0, True
     verdict, locked, facts, faults = session.judge(), session.locked(), session.facts(), announced_faults(session)
+    notice = revisit_notice(session, verdict)
+    if notice == MOVED_ON:
+        verdict = as_it_was_left(session, verdict)
     verdict = with_useful_reasons(session, verdict)
     untested = tuple(untested_predictions(session))
-    return StepState(panel, verdict, locked, facts, faults, measurements(session, verdict), position, untested)
+    return StepState(panel, verdict, locked, facts, faults, measurements(session, verdict), position, untested, notice)
 
 
 def announced_faults(session: LabSession) -> list[str]:

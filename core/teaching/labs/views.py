@@ -291,7 +291,8 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
     question = getattr(session.step, "question", None)
     say, pictures = partial(lesson_text, session.lab), picture_urls(session.lab.pictures, session.run.cluster.name)
     is_shown = record.is_supplied and isinstance(session.step, ActStep)  # a question's result can give its answer away
-    is_done = record.passed is not None or record.revealed is not None or is_shown
+    is_in_cluster = record.has_work() or state.verdict.standing == StepStatus.PASSED
+    is_done = record.revealed is not None or (is_in_cluster and (record.passed is not None or is_shown))
     is_last = session.run.step + 1 == len(session.lab.steps)
     hides_answers = session.policy.is_graded or _is_assigned_upload(session.run)
     if any(step.setup or command_goals(step) for step in session.lab.steps):
@@ -310,6 +311,7 @@ def column_context(session: LabSession, state: StepState | None = None) -> dict[
         "hidden_controls": _hidden_controls(session),
         "opens_timeline": "timeline" in _step_controls(session),
         "verdict": without_answers(state.verdict) if hides_answers else state.verdict,
+        "revisit_notice": state.revisit_notice,
         "measurements": state.measurements,
         "can_check": session.can_check,
         "check_position": state.check_position,

@@ -43,6 +43,7 @@ from core.teaching.runs.policy import CLOSED, Policy, policy_of_cluster
 from core.teaching.runs.record_store import is_blocked, store_changes, store_restore, with_work
 from core.teaching.runs.records import Fact, Record, has_passed, record_of
 from core.teaching.runs.result import hidden_parts
+from core.teaching.runs.step_position import is_start_undone
 from core.teaching.runs.waivers import waive_steps
 from core.teaching.scripts.internal_errors import needing_every_object
 from core.terminal.workstation.home import history_of
@@ -54,6 +55,7 @@ ANSWERS_MAX = 20  # that a step keeps for a regrade
 LASTING_FIELDS = (  # of a record, which *Start over* keeps
     *("tries", "hints", "kept", "first", "setup", "earlier_setups", "gains", "answers", "is_waived"),
     *("is_supplied", "was_supplied", "revealed", "prepared", "supplied_files", "backups", "work_changes", "old_files"),
+    "is_in_place",
 )
 
 GONE = marked("the checkpoint for this step no longer exists; start the lab again")
@@ -440,6 +442,7 @@ class LabSession:
             self.refresh()
             if is_applied:
                 self._open(self._own())
+                self._begin_undone_task()
         elif self.record(self.step) is None:
             self.refresh()
             kept = checkpoints.keep(self.run.cluster, SavedCheckpoint.Why.ASKED, self.step.id)
@@ -471,9 +474,23 @@ class LabSession:
             self._keep(self.step, replace(record, setup_error=""))
         self.refresh()
         self._begin()
+        self._begin_undone_task()
         record = self._own()
         if record.is_ahead and record.passed is None and not record.is_supplied and not self._lacks_previous_task():
             self._open(replace(record, began=mark(self.cluster_view), is_ahead=False))
+
+    def _begin_undone_task(self) -> None:
+        """Begin a task again whose start a restore has undone, so that no older work meets its goals. Its points stay."""
+        record = self._own()
+        is_held = record.is_supplied or record.setup_error or record.check or self.is_read_only
+        if is_held or not isinstance(self.step, ActStep) or not is_start_undone(self.run, record):
+            return
+        self.reopen()
+        if self._lacks_previous_task():  # *Start over* still leads to the old start, which has that task
+            self._keep(self.step, replace(self._own(), is_ahead=record.is_ahead))
+        elif self.step.setup is None:  # a set-up saves its own checkpoint
+            kept = checkpoints.keep(self.run.cluster, SavedCheckpoint.Why.ASKED, self.step.id)
+            self._keep(self.step, replace(self._own(), kept=kept.pk))
 
     def _keep(self, step: Step, record: Record) -> None:
         if not self.is_read_only:

@@ -1,0 +1,52 @@
+"""Where a cluster is in relation to a visited step: still at it, past it, or back before it."""
+
+from core.journal.events import Continued
+from core.models import JournalEntry, LabRun
+from core.teaching.attribution import authors
+from core.teaching.exercise_format.model.lab import Lab
+from core.teaching.exercise_format.steps import ActStep, Predict
+from core.teaching.expressions.cel_context import Mark
+from core.teaching.runs import setup_runner
+from core.teaching.runs.records import Record, record_of
+
+
+def is_start_undone(run: LabRun, record: Record) -> bool:
+    """Return whether a restore has taken the cluster back to before the step began, and it lacks the step's work."""
+    return not record.has_work() and _is_gone(run, record)
+
+
+def has_gone_back(run: LabRun, lab: Lab) -> bool:
+    """Return whether the cluster has lost the work of the last task before the current step, or its supplied work."""
+    record = record_of(run.steps[lab.steps[run.step].id])
+    if isinstance(lab.steps[run.step], ActStep) and (record.has_work() or record.is_supplied):
+        return not record.has_work()
+    tasks = [step.id for step in lab.steps[: run.step] if isinstance(step, ActStep) and step.id in run.steps]
+    previous = record_of(run.steps[tasks[-1]]) if tasks else None
+    return bool(previous and previous.work_changes and not previous.has_work())
+
+
+def has_moved_on(run: LabRun, lab: Lab) -> bool:
+    """Return whether a set-up, a task or the student has changed the cluster after the current step."""
+    later = [(step, record_of(run.steps[step.id])) for step in lab.steps[run.step + 1 :] if step.id in run.steps]
+    current = lab.steps[run.step]
+    judged = record_of(run.steps[current.id]).judged
+    passed = judged if judged and not isinstance(current, Predict) else Mark(0, 0, 0)  # a verdict comes in a later step
+    done = (record for step, record in later if isinstance(step, ActStep) and record.has_work())
+    if any((record.judged or record.began).seq >= passed.seq for record in done):
+        return True
+    if any(setup_runner.is_applied(run, step) for step, _ in later):
+        return True
+    following = next((record.began for _, record in later if not _is_gone(run, record)), None)
+    if following is None:
+        return False
+    left = passed if passed.seq > following.seq else following  # the student can return to pass a step
+    return authors.has_acted(run.cluster, left.revision, left.seq)
+
+
+def _is_gone(run: LabRun, record: Record) -> bool:
+    """Whether the history lacks the step's start. A restore leaves a gap in the journal."""
+    if record.is_ahead:
+        return True
+    entries = JournalEntry.objects.filter(cluster_id=run.cluster_id)
+    resets = entries.filter(seq__gt=record.began.seq, kind=Continued.kind, data__how="reset")
+    return resets.exists() and not entries.filter(seq=record.began.seq).exists()

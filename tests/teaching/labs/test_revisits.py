@@ -1,0 +1,124 @@
+"""A step agrees with the diagram, also after *Back*, *Start over* and *Do it for me*, and no point is lost."""
+
+import io
+from random import Random
+
+import pytest
+
+from core.teaching.authoring.solutions.proofs import read_solution
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.runs.grading import grade
+from core.teaching.topics.topics import INTRODUCTION
+from tests.support.soak import cases
+from tests.support.teaching.labs.catalog import CATALOGUE
+from tests.support.teaching.labs.revisits import MOVED_ON, RevisitingRun, ticks_in
+from tests.support.teaching.labs.virtual_learner import VirtualLearner
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+WALKED = (INTRODUCTION, "basics-pods", "basics-namespaces")
+OTHER_CLUSTER = "This is the solution’s cluster"
+IDENTITY = "kubectl get pod web -o jsonpath='{.metadata.uid} {.spec.nodeName} {.status.podIP}'"
+
+
+@pytest.fixture
+def begin(client, monkeypatch):
+    runs = []
+
+    def begin(name, seed=0):
+        learner = VirtualLearner(client, monkeypatch, read_lab(CATALOGUE / name), seed + 3)
+        runs.append(RevisitingRun(learner, read_solution(CATALOGUE / name), Random(f"{name} {seed}")))
+        return runs[0]
+
+    yield begin
+    for run in runs:
+        run.learner.terminal.close()
+
+
+def advance_to(run, step_id):
+    while run.step.id != step_id:
+        run.advance()
+
+
+def graded_points(run):
+    return [row.points for row in grade(io.BytesIO(run.learner.submission())).rows]
+
+
+@pytest.mark.parametrize("seed", cases(1, 20))
+@pytest.mark.parametrize("name", WALKED)
+def test_walk_shows_no_tick_for_something_that_was_not_done(begin, name, seed):
+    run = begin(name, seed)
+    try:
+        run.walk(rounds=5 if seed else 2)
+    except AssertionError as error:
+        error.add_note("\n".join(run.moves))
+        raise
+    assert graded_points(run) == run.expected_points()
+
+
+@pytest.mark.parametrize("way", ["prepare", "over"])
+def test_work_in_a_redone_step_meets_no_goal_of_the_next(begin, way):
+    run = begin(INTRODUCTION)
+    advance_to(run, "endpoints")
+    learner, points = run.learner, run.expected_points()
+    learner.do("to", 5)
+    learner.do(way)
+    run.type("by-hand bind default/web-* worker-3")
+    run.type("by-hand bind default/web-* worker-1")
+    learner.look()
+    learner.do("on")
+    assert ticks_in(learner.column) == []
+    assert "The container is running" not in learner.column
+    assert graded_points(run) == points
+
+
+def test_earlier_step_says_that_the_cluster_has_moved_on_or_gone_back(begin):
+    run = begin("basics-pods")
+    advance_to(run, "logs")
+    learner = run.learner
+    learner.do("to", 1)
+    assert 'id="revisit-notice"' not in learner.column
+    learner.do("to", 3)
+    run.type("kubectl delete pod web")
+    learner.do("to", 1)
+    assert MOVED_ON in learner.column
+    assert learner.is_passed
+    learner.do("over")
+    learner.do("to", 3)
+    assert "has returned to an earlier step, so the diagram" in learner.column
+
+
+def test_supplied_task_keeps_the_learners_pod_unless_it_cannot(begin):
+    run = begin("basics-pods")
+    learner = run.learner
+    run.advance()
+    run.type("""kubectl run web --image=nginx:1.27 --overrides='{"spec": {"nodeName": "worker-2"}}'""")
+    run.type("run 10s")
+    run.account.worked.add(run.place)
+    run.done += 1
+    learner.look()
+    run.compare()
+    advance_to(run, "exec")
+    before = run.type(IDENTITY)
+    assert "worker-2" in before
+    run.skip()
+    assert run.type(IDENTITY) == before
+    assert "The container starts again in the same Pod" in learner.column
+    assert OTHER_CLUSTER not in learner.column
+    advance_to(run, "manifest")
+    run.skip()  # its commands write a file
+    assert OTHER_CLUSTER in learner.column
+    assert graded_points(run) == run.expected_points()
+
+
+def test_first_lab_says_that_it_has_replaced_a_placed_pod(begin):
+    run = begin(INTRODUCTION)
+    advance_to(run, "schedule")
+    for node in ("worker-1", "worker-2", "worker-3"):
+        run.type(f"by-hand bind default/web-* {node}")
+    run.learner.look()
+    run.learner.do("on")
+    assert "The lab has replaced one" in run.learner.column
+    run.type("kubectl delete pods --field-selector spec.nodeName=worker-3 --wait=false")
+    run.learner.look()
+    assert ticks_in(run.learner.column) == []
