@@ -11,7 +11,7 @@ from django.apps import apps
 from django.db import connection
 from django.db.migrations.recorder import MigrationRecorder
 
-from core.models import Assignment, Cluster, Course, Edition, FrozenSubmission, LabRun
+from core.models import Assignment, AssignmentWork, Cluster, Course, Edition, FrozenSubmission, LabRun
 from core.teaching.catalog import ARCHIVED
 from core.teaching.classes.assigned_exams import exam_settings
 from core.teaching.classes.assigning import pinning
@@ -111,6 +111,17 @@ def test_a_regrade_gives_the_points_of_its_preview(home, change, points, maximum
     assert work.exported()[:2] == ("5", "7")
     work.configure("regrade", edition=page.context["preview"].edition)
     assert work.exported()[:2] == (str(points), str(maximum))
+
+
+def test_the_preview_counts_a_run_without_records_as_the_regrade_does(home):
+    work = Assigned()
+    work.open()
+    work.do("answer", "etcd")
+    LabRun.objects.update(steps={})
+    write_lab(home, QUESTION.replace("5", "20") + GOAL)
+    preview = page_of(work).context["preview"]
+    work.configure("regrade", edition=preview.edition)
+    assert [each.points for each in preview.grades] == [AssignmentWork.objects.get().points] == [0]
 
 
 def test_an_edition_lasts_as_long_as_a_frozen_submission_reads_it(home, monkeypatch):

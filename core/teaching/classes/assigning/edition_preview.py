@@ -2,18 +2,20 @@
 
 from collections.abc import Iterator
 from difflib import unified_diff
+from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
-from core.models import Assignment, AssignmentWork, LabRun
+from core.models import ArchivedRun, Assignment, AssignmentWork, LabRun
 from core.teaching.classes.assigning import assignments, pinning
+from core.teaching.classes.grading import scores
 from core.teaching.classes.submissions import answer_regrading, drill_regrading
 from core.teaching.exams import regrading
 from core.teaching.exercise_format.loading import editions
 from core.teaching.exercise_format.loading.loader import CARD, LESSON
 from core.teaching.exercise_format.loading.registry import lab_named
 from core.teaching.exercise_format.model.lab import Lab
-from core.teaching.runs.points import maximum_of, points_of
+from core.teaching.runs.points import maximum_of
 
 DIFFED_FILES = (LESSON, CARD, "scripts.txt")
 
@@ -67,15 +69,16 @@ def _diff(path: Path, before: bytes, after: bytes) -> list[str]:
 
 
 def _changed_grades(assignment: Assignment, lab: Lab) -> Iterator[GradePreview]:
-    earlier = assignments.lab_of(assignment) or lab
+    judge = partial(answer_regrading.judged_records, earlier=assignments.lab_of(assignment) or lab, lab=lab)
     outdated = drill_regrading.outdated(assignment, lab) if lab.drill else []
     checked_again = set(assignment.students.filter(frozen_submissions__in=outdated))
     live = dict(LabRun.objects.filter(cluster__student__classroom=assignment).values_list("cluster__student", "steps"))
     works = assignment.students.exclude(maximum=None).select_related("enrollment").prefetch_related("archived_runs")
     for work in works.order_by("enrollment__name"):
-        attempts = [live.get(work.pk), *(run.steps for run in work.archived_runs.all())]
-        runs = [LabRun(steps=answer_regrading.judged_records(records, earlier, lab)) for records in attempts if records]
-        points = max((points_of(run, lab) for run in runs), default=min(work.points, maximum_of(lab)))
+        archived = [ArchivedRun(steps=judge(run.steps), ended=run.ended) for run in work.archived_runs.all()]
+        current = [LabRun(steps=judge(live[work.pk]))] if work.pk in live else []
+        attempts = scores.attempts_of(archived, current, lab, scale={})  # a regrade drops the pinned scale
+        points = scores.regraded_points(work, attempts, maximum_of(lab))
         if work in checked_again:
             yield GradePreview(work, None)
         elif points != work.points:

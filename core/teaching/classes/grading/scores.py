@@ -3,7 +3,7 @@
 A student's actions only add to the history of the points, so they never lower the points by any date.
 """
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import asdict
 from math import inf
@@ -14,7 +14,7 @@ from django.db.models import Q
 from django.db.models.signals import post_save
 from django.dispatch import receiver
 
-from core.models import Assignment, AssignmentWork, Exam, LabRun
+from core.models import ArchivedRun, Assignment, AssignmentWork, Exam, LabRun
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
 from core.teaching.classes.assigned_exams import exam_scores
@@ -36,6 +36,7 @@ from core.teaching.classes.submissions.freezing import Reason
 from core.teaching.classes.submissions.points import rescore
 from core.teaching.exams import ending
 from core.teaching.exercise_format.loading.registry import UnknownLab
+from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.runs.activities import Score, activities, score_changed
 from core.teaching.runs.points import point_history, points_on_scale
 from core.teaching.runs.policy import policy_of
@@ -119,16 +120,30 @@ def regrading(work: AssignmentWork, answered: float) -> Iterator[None]:
 def recompute(work: AssignmentWork, maximum: float) -> None:
     """Replace the score of a locked row with that of its best attempt in the assignment's edition, even if it is lower."""
     attempts = _attempts(work)
-    found = [attempt.points for attempt in attempts if attempt.ended < inf]
     if score := _score_of(work):
-        found.append(score.points)
         maximum = score.maximum
-    points = max(found, default=min(work.points, maximum))
+    points = regraded_points(work, attempts, maximum)
     work.submissions = rescaled(work.submissions, work.points, points)
     work.points, work.maximum = points, maximum
     _replace_history(work, attempts)
     work.save(update_fields=FIELDS)
     _rescore_frozen(work)
+
+
+def regraded_points(work: AssignmentWork, attempts: list[Attempt], maximum: float) -> float:
+    """Return the points after a regrade. Without an attempt, the stored points stand, up to the maximum."""
+    return best_of(attempts) if attempts else min(work.points, maximum)
+
+
+def attempts_of(
+    archived: Iterable[ArchivedRun], live: Iterable[LabRun], lab: Lab, scale: Mapping[str, float]
+) -> list[Attempt]:
+    """Return what a student's runs earn in `lab`."""
+    runs = [*((each.as_run(), each.ended) for each in archived), *((run, inf) for run in live)]
+    return [
+        Attempt(points_on_scale(run, lab, scale), _last_answered(run), ended, point_history(run, lab, scale))
+        for run, ended in runs
+    ]
 
 
 def _replace_history(work: AssignmentWork, attempts: list[Attempt]) -> None:
@@ -153,13 +168,8 @@ def _attempts(work: AssignmentWork) -> list[Attempt]:
     assignment = work.classroom
     if (lab := activities()[assignment.kind].assigned_lab(assignment)) is None:
         return []
-    runs = [(each.as_run(), each.ended) for each in work.archived_runs.order_by("pk")]
-    runs += [(run, inf) for run in LabRun.objects.filter(cluster__student=work)]
-    scale = assignment.scale
-    return [
-        Attempt(points_on_scale(run, lab, scale), _last_answered(run), ended, point_history(run, lab, scale))
-        for run, ended in runs
-    ]
+    live = LabRun.objects.filter(cluster__student=work)
+    return attempts_of(work.archived_runs.order_by("pk"), live, lab, assignment.scale)
 
 
 def _last_answered(run: LabRun) -> float:
