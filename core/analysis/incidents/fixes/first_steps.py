@@ -6,6 +6,7 @@ The explanations are the evidence: a field that they blamed is no longer blamed,
 from collections.abc import Collection, Sequence
 
 from core.analysis.incidents.explanations import steps_of
+from core.analysis.incidents.fixes.description import reasons_in
 from core.analysis.incidents.fixes.model import Edit
 from core.analysis.incidents.fixes.verification import Verifier, view_of
 from core.analysis.references.model import Field
@@ -29,7 +30,7 @@ def is_progress(edits: Sequence[Edit], before: Sequence[Clause], after: Sequence
     """Return whether edits have corrected a mistake in `before`, and what fails `after` them is another one."""
     remaining = _blamed_fields(after)
     corrected = _blamed_fields(before) - remaining
-    if not corrected or not after or _changes_any(edits, remaining):
+    if not corrected or not reasons_in(after) or _changes_any(edits, remaining):
         return False
     return bool(remaining) or _changes_any(edits, corrected)  # otherwise, the explanation may only have become vague
 

@@ -7,8 +7,11 @@ import pytest
 from django.test import Client
 
 from core.analysis.incidents.fixes import client
+from core.analysis.incidents.fixes.first_steps import is_progress
 from core.analysis.incidents.fixes.model import Edit, SearchResult
 from core.analysis.incidents.grouping import incidents
+from core.analysis.references.model import Field
+from core.analysis.why.answer import Mismatch, fails, waits
 from core.lib.kube.objects import Obj, clone
 from core.management.commands._fixes import fix_fields, fix_lines
 from tests.support.analysis.incidents.fix_cases import play
@@ -67,6 +70,14 @@ def test_an_edit_that_corrects_nothing_is_no_first_step(spec: Obj, monkeypatch: 
     monkeypatch.setattr("core.analysis.incidents.fixes.search.propose_edit", lambda *_: None)
     result = result_in(world)
     assert (result.tries, result.fix, result.first_step) == (1, None, None)
+
+
+def test_an_edit_is_no_first_step_without_a_failure_to_list() -> None:
+    field = Field("services", "default", "web", ("spec", "selector"))
+    edit = Edit(*field.address, {"spec": {"selector": {"run": "web"}}}, {"spec": {"selector": {"app": "web"}}})
+    before = [fails("No Pod matches", "service/default/web", mismatch=Mismatch(field, "run=web", "app=web"))]
+    assert is_progress([edit], before, [fails("The Pod has exited", "pod/default/web")])
+    assert not is_progress([edit], before, [waits("The Pod is starting", "pod/default/web")])
 
 
 def test_an_edit_that_breaks_something_else_is_no_first_step(monkeypatch: pytest.MonkeyPatch) -> None:
