@@ -103,7 +103,7 @@ def explains_failure(view: ClusterView, part: Problem, subject: str, failing_pod
 def _explains_service(view: ClusterView, part: Problem, service: Obj, key: str) -> bool:
     """Stale rules do not explain a Service that has no endpoints, or the requests that fail at a current one."""
     gaps = [gap for gap in part.gaps if gap.kind in OF_SERVICES and gap.key == key]
-    if Key.parse(key) not in served_services(view.objects.all(SLICES)):
+    if Key.parse(key) not in served_services(view.objects, view.objects.all(SLICES)):
         has_unlisted_pods = any(gap.kind == GapKind.ENDPOINTS and gap.missing for gap in gaps)
         return has_unlisted_pods or any(_lacks_backends(view, gap, service) for gap in part.gaps)
     paths = (path for path in view.recent_traffic.paths if path.service == key)

@@ -204,7 +204,7 @@ def _reason(pod: Obj) -> str:
 
 
 def _services(objects: Objects, starting: list[Obj]) -> Iterator[Problem]:
-    served = served_services(objects.all(SLICES))
+    served = served_services(objects, objects.all(SLICES))
     for service in objects.all("services"):
         if service["spec"].get("type") != "ExternalName" and key_of(service) not in served:
             is_waiting = any(selects(service, workload) for workload in starting)

@@ -54,7 +54,7 @@ def harm_to_users(view: ClusterView, incident: Incident) -> str:
     for service in services:
         if text := requests_text(view, service):
             return f"{text}."
-    served = served_services(view.objects.all(SLICES))
+    served = served_services(view.objects, view.objects.all(SLICES))
     if unserved := [short_name(key) for key in map(Key.parse, services) if key not in served]:
         return tr("Requests to {services} would fail, because no endpoint is ready.", services=short_list(unserved))
     if exposed := _exposed_services(view, incident.problems):
@@ -99,7 +99,7 @@ def _services_on(view: ClusterView, node: str) -> set[Key]:
         entry | {"endpoints": [each for each in entry.get("endpoints") or () if each.get("nodeName") == node]}
         for entry in view.objects.all(SLICES)
     )
-    return served_services(list(slices))
+    return served_services(view.objects, slices)
 
 
 def is_harmless(view: ClusterView, incident: Incident) -> bool:

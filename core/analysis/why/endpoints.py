@@ -1,6 +1,7 @@
 """No ready endpoints: a Service selects no ready Pod, or its EndpointSlices are out of date."""
 
 import re
+from collections.abc import Iterable
 from dataclasses import replace
 from difflib import SequenceMatcher
 
@@ -13,21 +14,25 @@ from core.analysis.why.formatting import short_list
 from core.analysis.why.held_work import controller_unavailability, held_gaps
 from core.analysis.why.ingress import with_shadowed_rule
 from core.analysis.why.manual_writes import endpoint_clauses
-from core.analysis.why.mismatches import editable_field, reference_clause
+from core.analysis.why.mismatches import editable_field, reference_clause, wrong_field
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.target_port import closed_port
-from core.analysis.why.view import View
+from core.analysis.why.view import Objects, View
 from core.kubernetes.controllers.network.endpointslice import RESOURCE as SLICES
 from core.kubernetes.controllers.network.endpointutil import pods_behind, ports_of
 from core.lib.kube.objects import Key, Obj, is_deleting, is_true, key_of, labels_of
 from core.lib.kube.pods import is_finished, is_ready
 from core.lib.kube.resources import REGISTRY
-from core.lib.kube.services import routed_endpoints, selector_of, selects, selects_labels
+from core.lib.kube.services import port_label, selector_of, selects, selects_labels, service_endpoints, uses_slice
 from core.lib.kube.wellknown import SERVICE_NAME
 from core.lib.language import marked, tr, trc
 
 NO_ENDPOINT = Symptom(marked("Why does it have no ready endpoints?"), marked("{subject} has no ready endpoints"))
+OTHER_PORTS = marked(
+    "kube-proxy ignores the EndpointSlice {slice}, because none of its ports has the name and protocol of a port of the "
+    "Service {name}. The Service has {wanted}, and the EndpointSlice has {found}"
+)
 SIMILARITY_MIN = 0.6
 CONTROLLER = "controller/endpoint-slice"
 
@@ -35,8 +40,10 @@ CONTROLLER = "controller/endpoint-slice"
 def why(view: View, service: Subject) -> Answer | None:
     """Whom its selector finds, and what these lack."""
     selector, slices = selector_of(service.obj), view.objects.all(SLICES, service.key.namespace)
-    if service.obj["spec"].get("type") == "ExternalName" or service.key in served_services(slices):
+    if service.obj["spec"].get("type") == "ExternalName" or service.key in served_services(view.objects, slices):
         return None
+    if not selector and (unused := _unused_slice(view, service, slices)):
+        return answer(NO_ENDPOINT, unused)
     if not selector:
         text = tr("The Service {name} has no spec.selector, so it selects no Pods", name=service.key.name)
         advice = tr("Add a selector with the Pods' labels, or create an EndpointSlice yourself.")
@@ -69,6 +76,20 @@ def why(view: View, service: Subject) -> Answer | None:
         return explained_by(unavailability, NO_ENDPOINT, text, *writes)
     text = tr("Its Pods are ready, and the EndpointSlice controller is adding their endpoints")
     return answer(NO_ENDPOINT, waits(text, CONTROLLER, trc("a proof", "its recent activity")))
+
+
+def _unused_slice(view: View, service: Subject, slices: list[Obj]) -> Clause | None:
+    """Explain a slice that a user has written, directly or as Endpoints, with other ports than the Service's."""
+    own = (each for each in slices if _service_key(each) == service.key and each.get("endpoints"))
+    unused = next((each for each in own if not uses_slice(service.obj, each)), None)
+    if unused is None:
+        return None
+    wanted = short_list([port_label(port) for port in service.obj["spec"].get("ports") or ()])
+    found = short_list([port_label(port) for port in unused.get("ports") or () if port.get("port")]) or "–"
+    text = tr(OTHER_PORTS, slice=key_of(unused).name, name=service.key.name, wanted=wanted, found=found)
+    advice = tr("Give the port the same name and protocol in the Service and in its EndpointSlice or Endpoints.")
+    field = Field.of("services", service.obj, ("spec", "ports"), wanted)
+    return wrong_field(view, text, advice, field, Field.of(SLICES, unused, ("ports",)), found=found)
 
 
 def _is_scaled_away(view: View, pod: Obj) -> bool:
@@ -158,13 +179,20 @@ def _values_in(labels: str) -> str:
     return re.sub(r"[^,=]*=", "", labels)
 
 
-def served_services(slices: list[Obj]) -> set[Key]:
+def served_services(objects: Objects, slices: Iterable[Obj]) -> set[Key]:
     """Return the Services that have a ready endpoint. As in the API, an endpoint without the condition is ready."""
-    return {
-        Key(key_of(each).namespace, labels_of(each).get(SERVICE_NAME, ""))
-        for each in slices
-        if any((end.get("conditions") or {}).get("ready") is not False for end in routed_endpoints(each))
-    }
+    served = set()
+    for each in slices:
+        key = _service_key(each)
+        service = objects.get("services", *key)
+        endpoints = service_endpoints(service, each) if service else ()
+        if any((endpoint.get("conditions") or {}).get("ready") is not False for endpoint in endpoints):
+            served.add(key)
+    return served
+
+
+def _service_key(endpoint_slice: Obj) -> Key:
+    return Key(key_of(endpoint_slice).namespace, labels_of(endpoint_slice).get(SERVICE_NAME, ""))
 
 
 def written(labels: dict[str, str]) -> str:

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
 from core.lib.kube.objects import Obj, labels_of
-from core.lib.kube.services import routed_endpoints
+from core.lib.kube.services import routed_endpoints, routed_ports
 from core.lib.kube.wellknown import SERVICE_NAME
 
 CLIENT_IP_SECONDS = 10800  # the API server's default for sessionAffinityConfig
@@ -102,21 +102,17 @@ def service_ports(service: Obj, slices: Iterable[Obj]) -> Iterator[ServicePort]:
             is_internal_local=spec.get("internalTrafficPolicy") == "Local",
             is_external_local=spec.get("externalTrafficPolicy") == "Local",
             health_check_port=spec.get("healthCheckNodePort", 0),
-            endpoints=tuple(sorted(_endpoints(own, port.get("name", ""), port.get("protocol", "TCP")))),
+            endpoints=tuple(sorted(_endpoints(own, port))),
         )
 
 
-def _endpoints(slices: Iterable[Obj], port_name: str, protocol: str) -> Iterator[Endpoint]:
+def _endpoints(slices: Iterable[Obj], service_port: Obj) -> Iterator[Endpoint]:
     seen = set()
     for each in slices:
-        for port in each.get("ports") or ():
-            if (port.get("name") or "") != port_name or port.get("protocol", "TCP") != protocol:
-                continue
-            if not port.get("port"):  # the API allows a port without a number, and kube-proxy ignores it
-                continue
+        for number in routed_ports(each, service_port):
             for endpoint in routed_endpoints(each):
                 conditions = endpoint.get("conditions") or {}
-                address = f"{endpoint['addresses'][0]}:{port['port']}"
+                address = f"{endpoint['addresses'][0]}:{number}"
                 if address in seen:
                     continue
                 seen.add(address)

@@ -36,6 +36,30 @@ def routed_endpoints(endpoint_slice: Obj) -> list[Obj]:
     return (endpoint_slice.get("endpoints") or []) if is_ipv4 else []
 
 
+def routed_ports(endpoint_slice: Obj, service_port: Obj) -> list[int]:
+    """Return the numbers of a slice's ports to which kube-proxy forwards a Service's port. It skips one without a number."""
+    wanted = port_label(service_port)
+    return [
+        each["port"] for each in endpoint_slice.get("ports") or () if each.get("port") and port_label(each) == wanted
+    ]
+
+
+def port_label(port: Obj) -> str:
+    """Return what the ports of a Service and of its slices must have in common: `"http"/TCP`."""
+    return f'"{port.get("name") or ""}"/{port.get("protocol", "TCP")}'
+
+
+def uses_slice(service: Obj, endpoint_slice: Obj) -> bool:
+    """Return whether a Service's traffic can reach one of its slices. DNS needs no ports for a headless Service."""
+    ports = service["spec"].get("ports") or ()
+    return not has_virtual_ip(service) or any(routed_ports(endpoint_slice, port) for port in ports)
+
+
+def service_endpoints(service: Obj, endpoint_slice: Obj) -> list[Obj]:
+    """Return the endpoints that one of its slices gives a Service."""
+    return routed_endpoints(endpoint_slice) if uses_slice(service, endpoint_slice) else []
+
+
 def target_pod(endpoint: Obj, namespace: str) -> Key | None:
     """Return the Pod that an endpoint of a slice in `namespace` names, if any. Each field of `targetRef` is optional."""
     reference = endpoint.get("targetRef") or {}

@@ -9,7 +9,7 @@ from core.lib.chaos_mesh.kinds import RESOURCES
 from core.lib.chaos_mesh.status import is_finished
 from core.lib.kube.objects import Key, Obj, controller_of, is_deleting, labels_of
 from core.lib.kube.pods import requests_of
-from core.lib.kube.services import routed_endpoints
+from core.lib.kube.services import service_endpoints
 from core.lib.kube.wellknown import SERVICE_NAME
 from core.lib.language import noted
 from core.models import LOAD, ChaosExperiment, Component, EtcdMember, Fault, State
@@ -80,12 +80,14 @@ def has_chaos_objects(objects: Objects, now: float) -> bool:
 
 def ready_endpoints(objects: Objects, service: Key) -> list[Obj]:
     """Return the endpoints to which a Service sends requests."""
+    if (obj := objects.get("services", *service)) is None:
+        return []
     slices = objects.all("endpointslices.discovery.k8s.io", service.namespace)
     return [
         endpoint
         for each in slices
         if labels_of(each).get(SERVICE_NAME) == service.name
-        for endpoint in routed_endpoints(each)
+        for endpoint in service_endpoints(obj, each)
         if (endpoint.get("conditions") or {}).get("ready") is not False
     ]
 

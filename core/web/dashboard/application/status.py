@@ -15,6 +15,7 @@ from core.lib.kube.objects import Key, Obj, is_deleting, key_of, labels_of
 from core.lib.kube.pods import TEMPLATE_HASH, is_ready, node_of
 from core.lib.kube.podsummary import summary
 from core.lib.kube.resources import WORKLOADS
+from core.lib.kube.services import uses_slice
 from core.lib.kube.storage import ATTACHMENTS, CLAIMS
 from core.lib.language import tr, trc
 from core.web.dashboard.application.fields import shortened
@@ -98,6 +99,9 @@ class Statuses:
         counts: dict[Key, Counter[str]] = defaultdict(Counter)
         for obj in self.view.objects.all("endpointslices.discovery.k8s.io"):
             state, namespace = endpointslice(obj), key_of(obj).namespace
+            service = self.view.objects.get("services", namespace, state["service"])
+            if service is None or not uses_slice(service, obj):
+                continue
             ready = set(state.get("pods", ())) - set(state.get("unready", ()))
             pods = (self.view.objects.get("pods", namespace, name) for name in ready)
             dead = sum(is_off(self.view, node_of(pod)) for pod in pods if pod)

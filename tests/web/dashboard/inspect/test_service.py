@@ -8,11 +8,14 @@ from core.analysis.why.endpoints import served_services
 from core.kubernetes.runtime import Disk
 from core.kubernetes.runtime.records import Rules
 from core.lib.kube.objects import Key
+from core.teaching.game_days.guard_rails import ready_endpoints
+from core.web.dashboard.application.document import Query, document_of
 from core.web.dashboard.feed.compact import endpointslice
 from core.web.dashboard.inspect.service import facts, words
 from core.web.dashboard.inspect.service.facts import Endpoint, Service
 from core.web.dashboard.inspect.service.panel import service, services
-from tests.support.builders import make_service, make_slice
+from tests.support.analysis.why.asked import asked
+from tests.support.builders import make_pod, make_service, make_slice
 from tests.support.web.dashboard.scene import scene
 
 pytestmark = pytest.mark.quick
@@ -80,7 +83,7 @@ def test_service_says_who_answers(found: Service, says: str, is_wrong: bool) -> 
     assert words.why(found).is_wrong is is_wrong
 
 
-WEB_SLICE = make_slice("web").endpoint("10.244.1.2").endpoint("10.244.1.3", ready=False).obj()
+WEB_SLICE = make_slice("web").port(8080).endpoint("10.244.1.2").endpoint("10.244.1.3", ready=False).obj()
 WEB_OBJECT = make_service("web").selects(app="web").port(80, targetPort=8080).at("10.96.0.9").obj()
 
 
@@ -94,10 +97,37 @@ def test_endpoints_come_from_the_slices_of_its_name() -> None:
     ("kind", "address", "count"), [("IPv4", "10.0.0.1", 1), ("IPv6", "fd00::1", 0), ("FQDN", "a.example", 0)]
 )
 def test_only_the_endpoints_that_kube_proxy_uses_count(kind: str, address: str, count: int) -> None:
-    piece = make_slice("web").endpoint(address).obj() | {"addressType": kind}
-    found = facts.read(scene(WEB_OBJECT, piece), "default", "web")
+    piece = make_slice("web").port(8080).endpoint(address).obj() | {"addressType": kind}
+    view = scene(WEB_OBJECT, piece)
+    found = facts.read(view, "default", "web")
     assert (found.ready, len(found.endpoints)) == (count, count)
-    assert (endpointslice(piece)["ready"], len(served_services([piece]))) == (count, count)
+    assert (endpointslice(piece)["ready"], len(served_services(view.objects, [piece]))) == (count, count)
+
+
+@pytest.mark.parametrize(
+    ("address", "name", "protocol", "count"),
+    [
+        ("10.96.0.9", "", "TCP", 1),
+        ("10.96.0.9", "http", "TCP", 0),
+        ("10.96.0.9", "", "UDP", 0),
+        ("None", "x", "TCP", 1),
+    ],
+    ids=["same port", "other name", "other protocol", "headless"],
+)
+def test_a_slice_counts_only_if_it_has_a_port_of_the_service(
+    address: str, name: str, protocol: str, count: int
+) -> None:
+    piece = make_slice("web").port(8080, name, protocol).endpoint("10.0.0.1").obj()
+    view = scene(make_service("web").port(80).at(address).obj(), piece, make_pod("client").obj())
+    assert facts.read(view, "default", "web").ready == count
+    assert len(served_services(view.objects, [piece])) == count
+    assert len(ready_endpoints(view.objects, Key("default", "web"))) == count
+    assert [card.status for card in document_of(view, Query(["service/default/web"])).cards] == [
+        "1 of 1 ready" if count else "no endpoints"
+    ]
+    text, _ = asked(view, "service/default/web")
+    assert ("kube-proxy ignores the EndpointSlice web-abc12" in text) == (not count)
+    assert "create an EndpointSlice" not in text
 
 
 def test_requests_are_turned_up_by_click_and_off() -> None:

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.objects import Key, Obj, key_of, labels_of
-from core.lib.kube.services import HEADLESS, routed_endpoints, target_pod
+from core.lib.kube.services import HEADLESS, service_endpoints, target_pod
 from core.lib.kube.wellknown import SERVICE_NAME
 from core.linux.network.dump import parse
 from core.models import ProxyMode
@@ -87,7 +87,7 @@ def service(obj: Obj, slices: Iterable[Obj], deaf: tuple[str, ...] = ()) -> Serv
         ports=tuple(f"{port['port']} → {port.get('targetPort', port['port'])}" for port in spec.get("ports") or ()),
         selector=",".join(f"{label}={value}" for label, value in (spec.get("selector") or {}).items()),
         alias=spec.get("externalName", ""),
-        endpoints=tuple(endpoint(entry, key.namespace) for piece in slices for entry in routed_endpoints(piece)),
+        endpoints=tuple(endpoint(entry, key.namespace) for piece in slices for entry in service_endpoints(obj, piece)),
         deaf=deaf,
     )
 
