@@ -35,6 +35,12 @@ CLASS_CREATED = 'cluster-viz created the StorageClass "{name}", which some clust
 RECORD_NAMESPACE, RECORD_NAME = "kube-system", "created-storage-class.{name}"
 
 
+def is_class_record(config_map: Obj) -> bool:
+    """Return whether a ConfigMap records that the provisioner has created a StorageClass."""
+    namespace, name = key_of(config_map)
+    return namespace == RECORD_NAMESPACE and name.startswith(RECORD_NAME.format(name=""))
+
+
 class HostPathProvisioner(Reconciler):
     """Creates and deletes hostPath volumes. A queue key is a claim's `namespace/name` or a volume's name."""
 

@@ -15,6 +15,7 @@ from core.teaching.drills.changes.snapshot import FORMAT, decode_versions, encod
 from core.teaching.scripts.virtual_cluster import VirtualCluster
 from tests.support.kinds import STORED
 from tests.support.upgrade.clusters import FIXTURES
+from tests.support.volumes import make_claim
 
 pytestmark = [pytest.mark.quick, pytest.mark.django_db(transaction=True)]
 
@@ -53,3 +54,15 @@ def test_untouched_cluster_matches_its_versions_in_every_format(rewrite: bool) -
             paths[-1].write_text(f"{encode_versions({}, snapshot_of(cluster))}\n")
         found = {f"{path.name}: {each}" for path in paths for each in differences(cluster, path.read_text())}
     assert not found, "\n".join([ADVICE, *sorted(found)[:20]])
+
+
+def test_the_provisioners_record_of_a_storage_class_is_no_change() -> None:
+    claim = make_claim(storageClassName="local-path")
+    with (FOLDER / "cluster.cvz").open("rb") as file, VirtualCluster.restore(read(file)[1]) as cluster:
+        cluster.run(1)
+        before = snapshot_of(cluster)
+        assert cluster.send([Request("create", "persistentvolumeclaims", "default", body=claim)]) == []
+        cluster.run(30)
+        added = snapshot_of(cluster).keys() - before.keys()
+        assert "created-storage-class.local-path" in [key_of(each).name for each in cluster.all("configmaps")]
+    assert added == {"PersistentVolumeClaim/default/data", "StorageClass//local-path"}

@@ -10,6 +10,7 @@ import orjson
 
 from core.kubernetes.apiserver.access.bootstrap.objects import BOOTSTRAPPING
 from core.kubernetes.apiserver.verbs.computed import AUTOMANAGED
+from core.kubernetes.cloud.hostpath import is_class_record
 from core.kubernetes.controllers.network.endpoints import MANAGED_BY
 from core.kubernetes.runtime.descriptions.configmaps import KIT, SHARED_NAMESPACE
 from core.lib.kube import bootstraptokens
@@ -30,10 +31,11 @@ Snapshot = dict[str, FieldValues]
 Versions = dict[str, list[FieldValues | None]]
 """The versions of each object that count as unchanged. None means that the object can be absent."""
 
-FORMAT = 2
+FORMAT = 3
 """The format in which a new run stores its versions. A check describes the cluster in the format of its run.
 
 In format 1, a scope has a group only if the custom kind has the name of a built-in one, such as Knative's Service.
+In formats 1 and 2, the provisioner's role lacks `PROVISIONER_RULE`.
 `tests/e2e/upgrade/test_versions.py` fails if a change needs a new format.
 """
 
@@ -55,6 +57,8 @@ BUILT_IN_FINALIZER = re.compile(r"^[^/]*$|\b(?:kubernetes|k8s)\.io/")
 TOKENS = (TOKEN_SECRET, bootstraptokens.TYPE)
 KUBEADM_CONFIG = ("kube-system", "kubeadm-config")
 (BUILT_IN_RBAC,) = BOOTSTRAPPING
+PROVISIONER_ROLE = ("ClusterRole", "system:controller:csi-disk-controller")
+PROVISIONER_RULE = {"verbs": ["create", "get"], "apiGroups": [""], "resources": ["configmaps"]}
 
 
 def api_objects(cluster: VirtualCluster, format_number: int) -> Iterator[Obj]:
@@ -64,6 +68,9 @@ def api_objects(cluster: VirtualCluster, format_number: int) -> Iterator[Obj]:
             if isinstance(row, CustomResource) and (format_number > 1 or row.kind in BUILT_IN_KINDS):
                 scope = f"{key_of(obj).namespace}.{row.group}"
                 yield obj | {"kind": row.kind, "metadata": obj["metadata"] | {"namespace": scope}}
+            elif format_number < 3 and (row.kind, key_of(obj).name) == PROVISIONER_ROLE:
+                rules = [rule for rule in obj.get("rules") or () if rule != PROVISIONER_RULE]
+                yield obj | {"kind": row.kind, "rules": rules}
             elif not _is_maintained(row.kind, obj):
                 yield _without_assigned_values(obj | {"kind": row.kind})
 
@@ -107,6 +114,8 @@ def _is_maintained(kind: str, obj: Obj) -> bool:
         return True
     if kind == "ConfigMap" and key_of(obj) == (SHARED_NAMESPACE, KIT):
         return True  # it follows the kit of the class, and `tampering` undoes a learner's edit
+    if kind == "ConfigMap" and is_class_record(obj):
+        return True
     if kind == "Secret":
         return obj.get("type") in TOKENS
     return (kind, key_of(obj).name) in MAINTAINED or MAINTAINED_IF_LABELLED.get(kind) in labels_of(obj)
