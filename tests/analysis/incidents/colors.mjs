@@ -6,9 +6,9 @@ import { podCard } from '../../../static/js/layout/pod-groups.js';
 import { stripsOf } from '../../../static/js/layout/strips.js';
 import { fromSnapshot } from '../../../static/js/model/state.js';
 import { summarizeTraffic } from '../../../static/js/model/traffic-summary.js';
-import { added, outages } from '../../../static/js/series.js';
+import { added, outages, within } from '../../../static/js/series.js';
 
-const { snapshot, report, entries } = JSON.parse(readFileSync(0, 'utf8'));
+const { snapshot, report, entries, since } = JSON.parse(readFileSync(0, 'utf8'));
 setReport(report);
 const state = withTones(fromSnapshot(snapshot, 0));
 const belief = (node) => beliefOf(state, node, snapshot.now);
@@ -23,7 +23,7 @@ const nodes = [...state.tables.nodes.keys()].filter((name) => belief(name).isBro
 const shown = {
   diagram: [...nodes, ...red(pods), ...red(stripsOf(state, { traffic, problems: report.problems })[0].cards)],
   timeline: Object.fromEntries(
-    [...added(new Map(), entries)].map(([name, rows]) => [name, outages(rows).at(-1)?.failed]),
+    [...added(new Map(), entries)].map(([name, rows]) => [name, outages(within(rows, since, Infinity)).at(-1)?.failed]),
   ),
 };
 process.stdout.write(JSON.stringify(shown));

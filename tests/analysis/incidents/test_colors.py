@@ -22,9 +22,10 @@ pytestmark = [pytest.mark.system, pytest.mark.django_db(transaction=True)]
 DRAWN = ("node/", "pod/", "service/")
 
 
-def in_browser(world: World) -> Any:
+def in_browser(world: World, since: float = 0) -> Any:
     entries = [entry.to_wire() for entry in counted_between(world.cluster.pk, 0, world.now)]
     given = {"snapshot": get(world, "snapshot.json").json(), "report": get(world).json(), "entries": entries}
+    given["since"] = since
     script = Path(__file__).with_name("colors.mjs")
     return json.loads(subprocess.check_output(["node", script], input=json.dumps(given), text=True, timeout=60))
 
@@ -70,12 +71,14 @@ def test_red_is_what_the_incidents_call_broken(failure):
 
 
 @pytest.mark.parametrize("pause", [20, in_soak(40)])
-def test_the_pane_counts_the_failures_that_the_timeline_labels(pause):
+def test_the_pane_counts_the_failures_that_the_timeline_has_since_the_cause(pause):
     world = shop()
     inject(world, "fail-http service/default/catalog 50%")
     inject(world, "clear service/default/catalog fail-http")
     world.run(pause)
+    injected = world.now
     inject(world, "fail-http service/default/catalog 50%")
     for _ in range(2):
         world.run(5)
-        assert agreed_incidents(world)[0]["failed_requests"] == in_browser(world)["timeline"]["default/storefront"]
+        plotted = in_browser(world, injected)["timeline"]["default/storefront"]
+        assert agreed_incidents(world)[0]["failed_requests"] == plotted
