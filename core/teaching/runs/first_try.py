@@ -21,14 +21,14 @@ def first_try_of(run: LabRun, lab: Lab) -> FirstTry:
     """Count the questions that the learner has reached. A skipped one is not correct, and a prediction is no test."""
     reached = [(step, run.steps[step.id]) for step in lab.steps if step.id in run.steps]
     tests = [(step, record) for step, record in reached if not isinstance(step, Predict)]
-    results = [_was_correct(step, record) for step, record in tests if _has_known_answer(step, record)]
+    results = [was_correct(step, record) for step, record in tests if _has_known_answer(step, record)]
     return FirstTry(sum(results), len(results), sum(record.get("hints", 0) for _, record in reached))
 
 
 def was_wrong(step: Step, record: Mapping[str, Any]) -> bool:
     """Return whether the learner has answered a question, and was not correct on the first try."""
     answer = record.get("given" if isinstance(step, Predict) else "first")
-    return answer is not None and _has_known_answer(step, record) and not _was_correct(step, record)
+    return answer is not None and _has_known_answer(step, record) and not was_correct(step, record)
 
 
 def _has_known_answer(step: Step, record: Mapping[str, Any]) -> bool:
@@ -39,7 +39,8 @@ def _has_known_answer(step: Step, record: Mapping[str, Any]) -> bool:
     return isinstance(step, Diagnose) or hasattr(step, "question")
 
 
-def _was_correct(step: Step, record: Mapping[str, Any]) -> bool:
+def was_correct(step: Step, record: Mapping[str, Any]) -> bool:
+    """Return whether the first try was correct. A prediction must have its outcome."""
     given = record.get("given")
     if isinstance(step, Predict):  # it gives no feedback until it is locked, so changing it is not a second try
         return given is not None and step.question.answer.is_met(given, record["truth"]["value"])

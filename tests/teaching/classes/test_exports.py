@@ -52,6 +52,17 @@ def test_the_results_judge_the_first_and_the_last_answer(home, given, right, fir
     assert (row["tries"], row["right"], row["first_right"]) == (str(len(given)), right, first_right)
 
 
+def test_a_correct_first_answer_stays_correct_after_start_over(home):
+    write_lab(home, ORDER)
+    work = Assigned()
+    work.open()
+    work.do("answer", *"ab")
+    work.do("over")
+    work.do("answer", *"ab")
+    (row,) = rows_of(work, "results.csv")
+    assert (row["tries"], row["right"], row["first_right"]) == ("2", "True", "True")
+
+
 def test_the_results_judge_both_guesses_of_a_changed_prediction():
     work = Assigned("lab/why-three")
     work.open()

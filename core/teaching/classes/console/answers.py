@@ -18,6 +18,7 @@ from core.teaching.exercise_format.answer_types import Choice, Say
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.exercise_format.question import Question
 from core.teaching.exercise_format.steps import Predict, Step, Write
+from core.teaching.runs.first_try import was_correct
 from core.teaching.runs.records import has_passed
 from core.teaching.runs.shuffling import shuffled
 
@@ -171,16 +172,12 @@ def _is_last_right(step: Step, record: dict[str, Any]) -> bool | None:
 
 
 def _is_first_right(step: Step, record: dict[str, Any]) -> bool | None:
-    if isinstance(step, Predict):
-        return _is_right(step, record | {"given": _first(record)})
-    if record["passed"] is None:
-        return False
-    return bool(record["tries"] == 1 or record.get("passing_answer") == _first(record))
+    return _is_right(step, record | {"given": _first(record)} if isinstance(step, Predict) else record)
 
 
 def _is_right(step: Step, record: dict[str, Any]) -> bool | None:
     """A guess is compared with what was, once that is known; any other answer was right if it passed at the first try."""
     if not isinstance(step, Predict):
-        return record["passed"] is not None and record["tries"] == 1
+        return was_correct(step, record)
     truth = record.get("truth")
     return step.question.answer.is_met(record["given"], truth["value"]) if truth else None
