@@ -309,6 +309,7 @@ def test_links_open_a_drill_with_its_check_and_a_demo(tab):
     assert len(tab.page.workers) <= 2
     tab.page.goto("#demo=node")
     tab.frame.locator('body.showing[data-link="live"]').wait_for()
+    expect(tab.page).to_have_url(re.compile(r"#check=\w+&demo=node&scene=1$"))
 
 
 @pytest.mark.soak

@@ -119,7 +119,7 @@ def test_a_copied_link_leads_to_the_site_and_opens_in_another_browser(open_tab):
     assert other.post("/link/cluster", text=text) == "/clusters/link/"
     assert other.evaluate("saves.Cluster.objects.get().components.get(target='scheduler').state") == "stopped"
     variant = other.get(other.post("/link/exercise", kind="drill", name="pod-stays-pending", seed=8494)).decode()
-    assert f'href="{SITE}/#drill=pod-stays-pending&amp;check=181e&amp;seed=8494"' in variant
+    assert f'href="{SITE}/#check=181e&amp;drill=pod-stays-pending&amp;seed=8494"' in variant
 
 
 def test_a_body_above_the_limit_of_its_route_is_refused_with_that_limit(open_tab):

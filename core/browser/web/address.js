@@ -4,6 +4,7 @@
 import { openLink, readLink } from './links.js';
 import { frame } from './messages.js';
 import { SAVED_ROOT } from './server.js';
+import { withCheck } from './static/js/links/fragment.js';
 import { keep } from './static/js/memory.js';
 import { SITE } from './storage.js';
 
@@ -30,7 +31,7 @@ function followFrame() {
   if (frame.hidden || location.hash !== followed || !page?.URL.startsWith(SAVED_ROOT) || !page.body) return;
   const state = { path: page.URL.slice(SAVED_ROOT.length) };
   const portable = page.querySelector('meta[name="portable-link"]')?.getAttribute('content');
-  const address = new URL(`${SITE}#${portable || state.path}`).href;
+  const address = new URL(`${SITE}#${portable ? withCheck(portable) : state.path}`).href;
   const isCurrent = address === location.href && JSON.stringify(state) === JSON.stringify(history.state);
   if (!isCurrent) history.replaceState(state, '', address);
   followed = location.hash;

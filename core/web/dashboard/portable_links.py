@@ -30,15 +30,14 @@ def link_address(request: HttpRequest, fragment: str) -> str:
 def with_check(fragment: str) -> str:
     """Add a check to a fragment with a seed or a scene, as `static/js/links/fragment.js` computes it.
 
-    A damaged name is unknown, but a damaged number is another number. The check comes first, so that a cut leaves it.
+    Such a fragment is also valid with another number, or with none. The check comes first, so that a cut leaves it.
     """
-    name, separator, number = fragment.partition("&")
-    if not separator:
+    if "&" not in fragment:
         return fragment
     check = 0
     for char in fragment:
         check = (check * 256 + ord(char)) % CHECK_MODULUS
-    return f"{name}&check={check:x}&{number}"
+    return f"check={check:x}&{fragment}"
 
 
 def variant_fragment(name: str, seed: int) -> str:

@@ -17,7 +17,8 @@ const DATA_KIB = 32; // this and the next limit are also in core/teaching/links/
 const TEXT_KIB = 256;
 const SLICE_BYTES = 256; // deflate expands by at most about 1,000 times, so a slice cannot exhaust the memory
 const CHECK_MODULUS = 65521; // also in core/web/dashboard/portable_links.py
-const CUT_CHECK = /&(?:c|ch|che|chec)?$/;
+const CHECK = /^check=[^&]*&/;
+const NUMBERED = /^(?:drill=[^&]*&seed|demo=[^&]*&scene)=\d+/;
 const NAME = /^[\w-]+$/;
 const NUMBER = /^\d{1,18}$/;
 const NUMBER_FIELDS = { drill: 'seed', demo: 'scene' };
@@ -42,7 +43,9 @@ const oversized = (text = '') => new LinkError(tr('It is too large for a link. A
  * @returns {Promise<Link>} Rejects with a LinkError.
  */
 export async function parseFragment(fragment) {
-  const content = fragment.replace(/^#/, '') || '/';
+  const given = fragment.replace(/^#/, '') || '/';
+  const content = given.replace(CHECK, '');
+  if (content !== given && withCheck(content) !== given) throw malformed(); // a link that you write needs no check
   if (content.startsWith('/')) return pageLink(content);
   const fields = new URLSearchParams(content);
   const [kind, padded] = [...fields][0] ?? [];
@@ -54,17 +57,16 @@ export async function parseFragment(fragment) {
   }
   const isNamed = kind === 'lab' || kind === 'drill' || kind === 'demo' || kind === 'start';
   if (!isNamed || !NAME.test(value)) throw malformed();
-  const isNumbered = kind === 'drill' || kind === 'demo';
-  const number = isNumbered ? optionalField(fields, NUMBER_FIELDS[kind], NUMBER) : {};
-  if (isNumbered && !passesCheck(content, `${kind}=${value}&${new URLSearchParams(number)}`)) throw malformed();
+  const number = kind === 'drill' || kind === 'demo' ? optionalField(fields, NUMBER_FIELDS[kind], NUMBER) : {};
   return { kind, name: value, path: '/link/exercise', form: { kind, name: value, ...number, ...view } };
 }
 
-/** @type {(content: string, checked: string) => boolean} A link that you write yourself needs no check. */
-function passesCheck(content, checked) {
-  const given = new URLSearchParams(content).get('check');
+/** @type {(fragment: string) => string} Puts a check before a fragment that has a seed or a scene. */
+export function withCheck(fragment) {
+  const checked = fragment.match(NUMBERED)?.[0];
+  if (!checked) return fragment;
   const check = [...checked].reduce((sum, char) => (sum * 256 + char.charCodeAt(0)) % CHECK_MODULUS, 0);
-  return given === null ? !CUT_CHECK.test(content) : given === check.toString(16);
+  return `check=${check.toString(16)}&${fragment}`;
 }
 
 /** @type {(path: string) => Link} A path such as `/../app/` leaves one root and names it again, so this tries two. */

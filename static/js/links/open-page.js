@@ -4,7 +4,7 @@ import { html } from '../dom.js';
 import { tr } from '../language.js';
 import { LinkError, parseFragment, utf8Text } from './fragment.js';
 
-const LINK = /^\s*(?:https?:\/\/[^\s#]*)?#((?:lab|drill|demo|start|manifests|cluster)=\S*)\s*$/;
+const LINK = /^\s*(?:https?:\/\/[^\s#]*)?#((?:check|lab|drill|demo|start|manifests|cluster)=\S*)\s*$/;
 
 const byId = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
 const form = /** @type {HTMLFormElement} */ (byId('open-link'));

@@ -54,9 +54,9 @@ def test_the_link_to_a_variant_leads_to_the_site_and_opens_that_variant(client, 
     settings.PLAY_URL = "https://example.edu/k8s/play/"
     page = open_exercise(client, kind="drill", name=DRILL, seed=8494)
     assert portable_link(client, page) == f"drill={DRILL}&seed=8494"
-    assert f'href="https://example.edu/k8s/play/#drill={DRILL}&amp;check=1c7&amp;seed=8494"' in client.get(page).text
+    assert f'href="https://example.edu/k8s/play/#check=1c7&amp;drill={DRILL}&amp;seed=8494"' in client.get(page).text
     dialog = client.get(f"/clusters/{Cluster.objects.get().name}/exercise-link")
-    assert dialog.context["address"] == f"https://example.edu/k8s/play/#drill={DRILL}&check=1c7&seed=8494"
+    assert dialog.context["address"] == f"https://example.edu/k8s/play/#check=1c7&drill={DRILL}&seed=8494"
     assert open_exercise(client, kind="drill", name=DRILL, seed=7) != page
     assert open_exercise(client, kind="drill", name=DRILL, seed=8494) == page
     assert sorted(Cluster.objects.values_list("seed", flat=True)) == [7, 8494]

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { test } from 'node:test';
 import { deflateSync } from 'node:zlib';
-import { LinkError, parseFragment, utf8Text } from '../../../../static/js/links/fragment.js';
+import { LinkError, parseFragment, utf8Text, withCheck } from '../../../../static/js/links/fragment.js';
 
 const packed = (text) => deflateSync(text).toString('base64url');
 const hashes = (count) => Array.from({ length: count }, (_, n) => createHash('md5').update(`${n}`).digest('hex'));
@@ -64,12 +64,19 @@ test('a link with one altered character never opens another text', async () => {
   }
 });
 
-test('a copied link to a variant is refused if it is cut after its name, or if its seed is altered', async () => {
-  const name = 'drill=service-unreachable';
-  const link = `${name}&check=1c7&seed=8494`;
-  assert.equal((await parseFragment(`${link}&view=text`)).form.seed, '8494');
-  for (let length = name.length + 1; length < link.length; length += 1) await errorOf(link.slice(0, length));
-  await errorOf(link.replace('8494', '8495'));
+test('a link to a variant or a scene is refused if it is cut anywhere, or if its number is altered', async () => {
+  for (const fragment of ['drill=service-unreachable&seed=8494', 'demo=node-autoscaling&scene=14']) {
+    const link = withCheck(fragment);
+    assert.deepEqual(await parseFragment(`${link}&view=text`), await parseFragment(`${fragment}&view=text`));
+    for (let length = 1; length < link.length; length += 1) await errorOf(link.slice(0, length));
+    await errorOf(link.replace(/4$/, '5'));
+  }
+});
+
+test('the address bar gets the check that the server writes, and only with a number', () => {
+  const variant = 'drill=service-unreachable&seed=8494&view=text';
+  assert.equal(withCheck(variant), `check=1c7&${variant}`);
+  assert.equal(withCheck('lab=basics-pods&view=text'), 'lab=basics-pods&view=text');
 });
 
 test('a newer link keeps its text', async () => {
