@@ -91,19 +91,31 @@ def likely_times(view: ClusterView, since: float = 0.0) -> list[float]:
 
 def earlier_incidents(view: ClusterView, times: Iterable[float]) -> dict[float, list[Incident]]:
     """Return the incidents at the newest of these times, oldest first. Empty while an exercise hides anything."""
+    earlier = _examined_times(view, times)
+    return _incidents_by_time(_history_of(view.cluster), earlier) if earlier else {}
+
+
+def _examined_times(view: ClusterView, times: Iterable[float]) -> list[float]:
     earlier = sorted({time for time in times if time < view.now})
     if view.hidden or not earlier:
-        return {}
+        return []
     most = max(TIMES_MIN, min(TIMES_MAX, WORK_MAX // (len(view.objects.all("pods")) + 1)))
-    history = _history_of(view.cluster)
-    return {time: _observed.get((history, time)) or _incidents_at(history, time) for time in earlier[-most:]}
+    return earlier[-most:]
+
+
+def _incidents_by_time(history: _History, times: Sequence[float]) -> dict[float, list[Incident]]:
+    return {time: _observed.get((history, time)) or _incidents_at(history, time) for time in times}
 
 
 def ended_incidents(view: ClusterView, times: Iterable[float], current: Sequence[Incident]) -> list[Ended]:
     """Return the incidents that existed at one of `times` and are not among the `current` ones, newest first."""
+    earlier = _examined_times(view, times)
+    if not earlier:
+        return []
+    history = _history_of(view.cluster)
     lasting: list[_Period] = []
     ended: list[_Period] = []
-    for time, found in (*earlier_incidents(view, times).items(), (view.now, current)):
+    for time, found in (*_incidents_by_time(history, earlier).items(), (view.now, current)):
         for period in list(lasting):
             if not any(_is_related(period.incident, incident) for incident in found):
                 lasting.remove(period)
@@ -116,7 +128,7 @@ def ended_incidents(view: ClusterView, times: Iterable[float], current: Sequence
         lasting = [_with_successor(period, found) if period.last < time else period for period in lasting]
     current_ids = {incident.id for incident in current}
     ended = [period for period in reversed(ended) if period.incident.id not in current_ids]
-    return list(filter(None, (_measure(_history_of(view.cluster), period) for period in ended[:REPORTS_MAX])))
+    return list(filter(None, (_measure(history, period) for period in ended[:REPORTS_MAX])))
 
 
 def had_problem_before(cluster: Cluster, subject: str, times: Iterable[float]) -> bool:
