@@ -211,16 +211,17 @@ def test_a_new_service_has_no_rules():
 
 
 @pytest.mark.parametrize(
-    ("target", "text"),
+    ("target", "port", "text"),
     [
-        (MANAGER, "The EndpointSlices of web do not match the Service's spec."),
-        (PROXY, "The rules for web on worker-1 do not match the Service's spec."),
+        (MANAGER, {"appProtocol": "http"}, "The EndpointSlices of web do not match the Service's spec."),
+        (MANAGER, {"name": "http"}, "Its EndpointSlices are not being updated"),  # kube-proxy matches ports by name
+        (PROXY, {"name": "http"}, "The rules for web on worker-1 do not match the Service's spec."),
     ],
 )
-def test_a_new_port_is_not_applied(target, text):
+def test_a_new_port_is_not_applied(target, port, text):
     world = running_cluster("managed")
     inject(world, ("kill", target))
-    world.patch(SERVICES, "default", "web", {"spec": {"ports": [{"name": "http", "port": 8080, "targetPort": 80}]}})
+    world.patch(SERVICES, "default", "web", {"spec": {"ports": [{"port": 8080, "targetPort": 80} | port]}})
     world.run(5)
     assert text in why(world)
 
