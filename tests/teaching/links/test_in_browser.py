@@ -28,7 +28,9 @@ def test_a_copied_link_opens_in_another_profile(empty_machine: Machine, browser:
         from_menu(page, "Copy a link to this cluster").click()
         dialog = page.get_by_role("dialog", name="Copy a link to this cluster")
         expect(dialog.get_by_role("button", name="Copy link")).to_be_in_viewport(ratio=1, timeout=120_000)
-        expect(dialog.get_by_role("region", name="Cluster description")).to_contain_text("kill scheduler")
+        region = dialog.get_by_role("region", name="Cluster description")
+        expect(region).to_contain_text("kill scheduler")
+        description = region.text_content()
         assert not Axe().run(page, "#link-dialog").response["violations"]
         dialog.get_by_role("button", name="Copy link").click()
         expect(dialog.get_by_role("status")).to_have_text("Copied the link.")
@@ -38,7 +40,9 @@ def test_a_copied_link_opens_in_another_profile(empty_machine: Machine, browser:
     with browser.new_page(viewport=LAPTOP) as page:
         page.goto(link[:-40])
         expect(page.get_by_role("alert").filter(has_text="incomplete or malformed")).to_be_visible()
-        assert "kill scheduler" in page.locator("textarea").input_value()
+        readable = page.locator("textarea").input_value()
+        assert "script:" in readable
+        assert readable in description
         assert not Axe().run(page).response["violations"]
         page.locator("textarea").fill(link)
         expect(page.locator("textarea")).not_to_have_value(link)
