@@ -408,7 +408,7 @@ def test_the_console_of_a_live_drill(visit: Visit) -> None:
     teacher.judge("classroom/live/console.html")
     student.press("#help-button", "#help-button[data-requested]")
     teacher.see(".asking")
-    teacher.page.click(".asking button")
+    teacher.page.click("li[id^=help-] button")
     expect(teacher.page.locator(".asking")).to_have_count(0)
     teacher.press("#change-teams summary", "[name=team]")
     teacher.page.focus("[name=team]")
