@@ -4,7 +4,6 @@ To draw other variants, run `SEED=7 VARIANTS=300 pytest -m soak tests/e2e/reader
 """
 
 import os
-import re
 from itertools import islice
 from random import Random
 
@@ -92,8 +91,8 @@ def test_every_sample_is_valid_and_the_applications_work(reference):
     missing = [place for place in samples(reference) if isinstance(ask(reference, "get", *place), ApiError)]
     assert missing == [("endpointslices.discovery.k8s.io", NAMESPACE, "web")], "only its controller deletes a sample"
     log = kubectl(reference, f"logs client --namespace {NAMESPACE}")
-    for host in ("web", "manual", "store", "alias", "198.51.100.1", "198.51.100.10"):
-        assert re.search(rf"Connecting to {re.escape(host)} .*\nsaving", log), host
+    for url in ("web", "manual", "store", "alias", "198.51.100.1/", "198.51.100.10/"):
+        assert f"loaded {url}" in log.splitlines()
 
 
 @pytest.mark.soak

@@ -214,7 +214,8 @@ def _client(world: World) -> Obj:
     addresses |= {entry["value"] for entries in gateways for entry in entries}
     urls = [*names, *(f"{address}{path}" for address in sorted(addresses) for path in ("/", "/old", "/manual"))]
     lookups = [f"nslookup {name}; nslookup -type=srv _http._tcp.{name}.{NAMESPACE}.svc.cluster.local" for name in names]
-    calls = [f"wget -T 1 -O /dev/null --header 'Host: shop.test' http://{url} &" for url in urls]
+    fetch = "wget -T 1 -O /dev/null --header 'Host: shop.test'"
+    calls = [f"({fetch} http://{url} && echo loaded {url}) &" for url in urls]
     script = "\n".join(["while true; do", *lookups, "nslookup 10.244.2.2", *calls, "sleep 15; done"])
     container = {"name": "c", "image": "busybox", "command": ["sh", "-c", script]}
     return {"metadata": {"name": "client", "labels": {"app": "client"}}, "spec": {"containers": [container]}}
