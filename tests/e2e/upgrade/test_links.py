@@ -39,3 +39,13 @@ def test_a_link_that_names_leniencies_opens(client, setting):
     text = f"members: 1\n{setting}view: components\n" if setting else copied
     assert client.post("/link/cluster", {"text": text}).url == "/clusters/link/?level=components"
     assert resume("link").cluster.members.count() == 1
+
+
+def test_a_link_can_name_a_pod_as_its_release_generated_it(client):
+    """Release 7cd8a73a generates this name. One write more or fewer before the Pod's creation changes it."""
+    name = "web-7957885594-4qmss"
+    commands = ["kubectl create deployment web --image=nginx --replicas=2", "settle", f"kubectl label pod {name} a=b"]
+    script = "".join(f"  > {command}\n" for command in commands)
+    text = f"members: 1\nworkers: 2\nscript: |\n{script}"
+    assert client.post("/link/cluster", {"text": text}).url == "/clusters/link/"
+    assert resume("link").get("pods", "default", name)["metadata"]["labels"]["a"] == "b"

@@ -64,7 +64,8 @@ KUBELET_CONDITIONS = ("Ready", "MemoryPressure", "DiskPressure", "PIDPressure")
 FROM_ADMISSION = {"key": NOT_READY, "effect": "NoSchedule"}
 """The taint of a new Node. Unlike upstream, the controller writes it again with a `timeAdded` if the node is not ready.
 
-Generated names follow from the revision, so without this write every seed would give other Pod names.
+Generated names follow from the revision. Without this write, every seed would give other Pod names, and a link whose
+script names such a Pod would no longer open.
 """
 
 STALE = ("NodeStatusUnknown", "Kubelet stopped posting node status.")
