@@ -9,7 +9,6 @@ starts no helper Pods, and uses the service account of the disk driver.
 """
 
 from contextlib import suppress
-from functools import partial
 
 from core.kubernetes.client import Reconciler, Result
 from core.kubernetes.client.transport import WatchEvent
@@ -32,17 +31,21 @@ from core.lib.kube.wellknown import HOSTNAME
 from core.lib.language import noted
 
 CLASS_CREATED = 'cluster-viz created the StorageClass "{name}", which some clusters have from the start'
-RECORD_NAMESPACE, RECORD_NAME = "kube-system", "created-storage-class.{name}"
+RECORD_NAMESPACE, RECORD_NAME = "kube-system", "known-storage-class.{name}"
+CLASS_KEY = "class "  # the prefix of a StorageClass's queue key
 
 
 def is_class_record(config_map: Obj) -> bool:
-    """Return whether a ConfigMap records that the provisioner has created a StorageClass."""
+    """Return whether a ConfigMap records that the cluster has had a well-known StorageClass."""
     namespace, name = key_of(config_map)
     return namespace == RECORD_NAMESPACE and name.startswith(RECORD_NAME.format(name=""))
 
 
 class HostPathProvisioner(Reconciler):
-    """Creates and deletes hostPath volumes. A queue key is a claim's `namespace/name` or a volume's name."""
+    """Creates and deletes hostPath volumes.
+
+    A queue key is a claim's `namespace/name`, a volume's name, or `CLASS_KEY` and the name of a StorageClass.
+    """
 
     name = component = "hostpath-provisioner"
     user = DriverLoop.user
@@ -52,7 +55,12 @@ class HostPathProvisioner(Reconciler):
         self.nodes = self.informers("nodes")
         self.claims = self.watch(CLAIMS, self._on_claim)
         self.volumes = self.watch(VOLUMES, self._on_volume)
-        self.classes = self.watch(CLASSES, partial(enqueue_claims_of_class, self))
+        self.classes = self.watch(CLASSES, self._on_class)
+
+    def _on_class(self, event: WatchEvent) -> None:
+        enqueue_claims_of_class(self, event)
+        if event.type == "ADDED" and event.key.name in LOCAL_CLASSES:
+            self.enqueue(f"{CLASS_KEY}{event.key.name}", event.revision)
 
     def _on_claim(self, event: WatchEvent) -> None:
         if provisioner_of(event.object) in DIRECTORIES or class_of(event.object) in LOCAL_CLASSES:
@@ -64,9 +72,12 @@ class HostPathProvisioner(Reconciler):
 
     async def reconcile(self, key: str) -> Result | None:
         """Provision a hostPath volume for a claim, or delete a released volume whose reclaim policy is Delete."""
+        if key.startswith(CLASS_KEY):
+            await self._record_class(key.removeprefix(CLASS_KEY))
+            return None
         if "/" in key:
             claim = self.claims.by_key(key)
-            if claim is not None and self._lacks_local_class(claim) and not await self._was_created(class_of(claim)):
+            if claim is not None and self._lacks_local_class(claim) and not await self._is_recorded(class_of(claim)):
                 await self._create_class(claim)
             return await self._provision(claim) if claim is not None and provisioner_of(claim) in DIRECTORIES else None
         volume = self.volumes.get("", key)
@@ -86,8 +97,8 @@ class HostPathProvisioner(Reconciler):
             return False
         return all(class_of(volume) != name for volume in self.volumes)
 
-    async def _was_created(self, name: str) -> bool:
-        """Return whether this controller has created a StorageClass before, which a user must then have deleted."""
+    async def _is_recorded(self, name: str) -> bool:
+        """Return whether the cluster has had a StorageClass. If it is missing now, a user has deleted it."""
         try:
             await self.client.get("configmaps", RECORD_NAMESPACE, RECORD_NAME.format(name=name))
         except NotFound:
@@ -95,7 +106,7 @@ class HostPathProvisioner(Reconciler):
         return True
 
     async def _create_class(self, claim: Obj) -> None:
-        """Create the well-known local StorageClass that a claim names, and record that in a ConfigMap.
+        """Create the well-known local StorageClass that a claim names.
 
         These classes are created on demand, because many exercises create one with the same name.
         """
@@ -105,6 +116,11 @@ class HostPathProvisioner(Reconciler):
         with suppress(AlreadyExists):
             await self.client.create(CLASSES, body | {"provisioner": provisioner, "volumeBindingMode": mode})
             self.events.normal(claim, "SimulatedStorageClass", CLASS_CREATED.format(name=name))
+
+    async def _record_class(self, name: str) -> None:
+        """Record a well-known StorageClass in a ConfigMap, whoever created it, so that its deletion is final."""
+        if await self._is_recorded(name):
+            return
         metadata = {"namespace": RECORD_NAMESPACE, "name": RECORD_NAME.format(name=name)}
         with suppress(AlreadyExists):
             await self.client.create("configmaps", {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata})

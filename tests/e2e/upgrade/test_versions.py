@@ -64,5 +64,5 @@ def test_the_provisioners_record_of_a_storage_class_is_no_change() -> None:
         assert cluster.send([Request("create", "persistentvolumeclaims", "default", body=claim)]) == []
         cluster.run(30)
         added = snapshot_of(cluster).keys() - before.keys()
-        assert "created-storage-class.local-path" in [key_of(each).name for each in cluster.all("configmaps")]
+        assert "known-storage-class.local-path" in [key_of(each).name for each in cluster.all("configmaps")]
     assert added == {"PersistentVolumeClaim/default/data", "StorageClass//local-path"}

@@ -65,3 +65,14 @@ def test_a_deleted_class_of_a_local_cluster_stays_deleted():
     world.run(1)
     names = {each["metadata"]["name"] for each in world.all(CLASSES)}
     assert names & {"local-path", "microk8s-hostpath"} == {"microk8s-hostpath"}
+
+
+def test_a_deleted_class_stays_deleted_if_the_provisioner_did_not_create_it():
+    """An earlier release or a user created it, so the cluster has no record of it."""
+    world = World(members=1, workers=1)
+    world.create(CLASSES, make_class("local-path", "WaitForFirstConsumer", LOCAL_PATH))
+    world.run(1)
+    world.api("delete", CLASSES, name="local-path")
+    world.create(CLAIMS, make_claim(storageClassName="local-path"))
+    world.run(1)
+    assert "local-path" not in {each["metadata"]["name"] for each in world.all(CLASSES)}
