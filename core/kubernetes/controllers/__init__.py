@@ -27,6 +27,7 @@ from core.kubernetes.controllers.cluster.namespace import NamespaceController
 from core.kubernetes.controllers.cluster.resourcequota import ResourceQuotaController
 from core.kubernetes.controllers.cluster.rootca import RootCAPublisher
 from core.kubernetes.controllers.cluster.serviceaccount import ServiceAccountController
+from core.kubernetes.controllers.cluster.serviceaccounttoken import TokenController
 from core.kubernetes.controllers.context import ManagerContext
 from core.kubernetes.controllers.network.endpoints import EndpointsController
 from core.kubernetes.controllers.network.endpointslice import EndpointSliceController
@@ -55,6 +56,7 @@ __all__ = ["REGISTRY", "ManagerContext"]
 REGISTRY: dict[str, type[Reconciler]] = {
     "namespace": NamespaceController,
     "serviceaccount": ServiceAccountController,
+    "serviceaccount-token": TokenController,
     "root-ca-certificate-publisher": RootCAPublisher,
     "clusterrole-aggregation": ClusterRoleAggregationController,
     "resourcequota": ResourceQuotaController,

@@ -28,7 +28,6 @@ ADMISSION, CLIENT_ERROR, REJECTED_BY_KUBELETS = "admission", "client_error", "is
 CLIENT_ERROR_SINCE = "client_error_since"  # connections that were opened earlier keep working
 ETCD_MEMBER = "etcd_member"  # if it is not the member on the API server's own node; empty without a connection
 DISABLED_LOOPS, TERMINATED_PODS_MAX = "disabled_loops", "terminated_pods_max"
-ISSUES_NO_TOKENS = "issues_no_tokens"  # `--controllers` disables the token controller
 """Keys of the settings that the programs of the API server and of the controller manager declare."""
 UNAUTHORIZED, CURRENT_TIME = "Unauthorized", "@now@"
 """A client error is `UNAUTHORIZED`, or the message of an x509 error in which `CURRENT_TIME` stands for the time."""

@@ -39,6 +39,7 @@ KUBERNETES, ORPHAN, FOREGROUND = "kubernetes", "orphan", "foregroundDeletion"
 
 TLS_SECRET, REGISTRY_SECRET = "kubernetes.io/tls", "kubernetes.io/dockerconfigjson"  # types of Secrets
 TOKEN_SECRET = "kubernetes.io/service-account-token"
+ACCOUNT_ANNOTATION = "kubernetes.io/service-account.name"  # of such a Secret
 REGISTRY_SECRET_KEYS = {"kubernetes.io/dockercfg": ".dockercfg", REGISTRY_SECRET: ".dockerconfigjson"}  # by type
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 RESTARTED = "kubectl.kubernetes.io/restartedAt"

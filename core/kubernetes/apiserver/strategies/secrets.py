@@ -1,6 +1,7 @@
 """A Secret of the type `kubernetes.io/service-account-token` gets a token that is valid until you delete the Secret.
 
-Kubernetes' token controller adds it a moment after the creation. Here, only the API server has the signing key.
+Kubernetes' token controller adds it a moment after the creation. Here, the API server adds it at once, unless that
+controller is disabled. The controller fills in the Secrets that got none.
 """
 
 import base64
@@ -8,20 +9,18 @@ import base64
 from core.kubernetes.apiserver.access import tokens
 from core.kubernetes.apiserver.processing.batch import Batch
 from core.kubernetes.apiserver.strategies.base import Strategy
-from core.lib.apimachinery.validation.configuration import ACCOUNT_ANNOTATION
-from core.lib.kube.controlplane import CONTROLLER_MANAGER, ISSUES_NO_TOKENS
-from core.lib.kube.objects import Obj, annotations_of
-from core.lib.kube.times import DAY
+from core.lib.kube import tokensecrets
+from core.lib.kube.controlplane import CONTROLLER_MANAGER, DISABLED_LOOPS
+from core.lib.kube.objects import Obj
 from core.lib.kube.wellknown import TLS_SECRET, TOKEN_SECRET
 from core.lib.kubeadm import pki
 from core.models import Cluster, State
 
-LIFETIME = int(100 * 365 * DAY)
-NO_ACCOUNT = 'cluster-viz: this Secret gets no token, because the ServiceAccount "{name}" does not exist'
-NO_CONTROLLER = (
-    "cluster-viz: this Secret gets no token, because the controller serviceaccount-token is disabled; "
-    "enable it in --controllers, and create the Secret again"
+NO_ACCOUNT = (
+    'cluster-viz: this Secret gets no token until the ServiceAccount "{name}" exists; '
+    "Kubernetes would delete the Secret"
 )
+NO_CONTROLLER = "cluster-viz: this Secret gets no token while the controller serviceaccount-token is disabled"
 
 
 class SecretStrategy(Strategy):
@@ -31,22 +30,16 @@ class SecretStrategy(Strategy):
         """Add the token, the namespace and the cluster's CA certificate."""
         if obj.get("type") != TOKEN_SECRET:
             return
-        request, metadata, name = batch.trace.request, obj["metadata"], annotations_of(obj).get(ACCOUNT_ANNOTATION, "")
+        request, name = batch.trace.request, tokensecrets.account_of(obj).name
         if (account := batch.find("serviceaccounts", request.namespace, name)) is None:
             request.warnings.append(NO_ACCOUNT.format(name=name[:253]))
             return
         if _is_controller_disabled(batch.transaction.cluster):
             request.warnings.append(NO_CONTROLLER)
             return
-        metadata["uid"] = batch.new_uid()
-        metadata["annotations"] = annotations_of(obj) | {
-            "kubernetes.io/service-account.uid": account["metadata"]["uid"]
-        }
-        authority = (batch.find("configmaps", request.namespace, "kube-root-ca.crt") or {}).get("data") or {}
-        texts = {**authority, "namespace": request.namespace, "token": _token(obj, account, batch)}
-        obj["data"] = {key: base64.b64encode(text.encode()).decode() for key, text in texts.items()} | (
-            obj.get("data") or {}
-        )
+        obj["metadata"]["uid"] = batch.new_uid()
+        published = (batch.find("configmaps", request.namespace, "kube-root-ca.crt") or {}).get("data") or {}
+        tokensecrets.fill(obj, account, _token(obj, account, batch), published.get("ca.crt", ""))
 
     def as_created(self, obj: Obj) -> Obj:
         """Return the response to a create, omitting a generated token, which you need read permission to see."""
@@ -57,10 +50,9 @@ class SecretStrategy(Strategy):
 
 def _is_controller_disabled(cluster: Cluster) -> bool:
     """A controller manager restarts when its flags change, so one that still has the controller becomes the leader."""
-    if not cluster.is_kubeadm:
-        return False
     managers = cluster.components.filter(kind=CONTROLLER_MANAGER, state=State.RUNNING)
-    return bool(managers) and all(each.settings.get(ISSUES_NO_TOKENS) for each in managers)
+    lists = [each.settings.get(DISABLED_LOOPS) for each in managers]
+    return bool(lists) and all(isinstance(each, list) and tokensecrets.CONTROLLER in each for each in lists)
 
 
 def _token(secret: Obj, account: Obj, batch: Batch) -> str:
@@ -68,7 +60,7 @@ def _token(secret: Obj, account: Obj, batch: Batch) -> str:
         batch.transaction.cluster,
         account,
         audiences=[tokens.ISSUER],
-        seconds=LIFETIME,
+        seconds=tokensecrets.LIFETIME,
         now=batch.now,
         draw=batch.random,
         bound={"secret": {field: secret["metadata"].get(field, "") for field in ("name", "uid")}},

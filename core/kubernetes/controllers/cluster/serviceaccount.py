@@ -3,8 +3,7 @@ ServiceAccounts.
 
 A Pod that names no ServiceAccount uses this one, so admission rejects such a Pod until the account exists.
 
-Upstream: `pkg/controller/serviceaccount/serviceaccounts_controller.go`. The token controller of that package has no
-counterpart here.
+Upstream: `pkg/controller/serviceaccount/serviceaccounts_controller.go`.
 """
 
 from contextlib import suppress

@@ -12,10 +12,9 @@ from core.lib.apimachinery.causes import Cause, forbidden, invalid_value, requir
 from core.lib.apimachinery.decode import JSON_ENDS
 from core.lib.apimachinery.validation.common import checked, immutable
 from core.lib.kube.objects import Obj
-from core.lib.kube.wellknown import REGISTRY_SECRET_KEYS, TLS_SECRET, TOKEN_SECRET
+from core.lib.kube.wellknown import ACCOUNT_ANNOTATION, REGISTRY_SECRET_KEYS, TLS_SECRET, TOKEN_SECRET
 
 DATA_BYTES_MAX = 1024 * 1024
-ACCOUNT_ANNOTATION = "kubernetes.io/service-account.name"
 DOCKER_KEYS = REGISTRY_SECRET_KEYS
 REDACTED = "<secret contents redacted>"
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from core.lib.kube.controlplane import CONTROLLER_MANAGER, DISABLED_LOOPS, ISSUES_NO_TOKENS, TERMINATED_PODS_MAX
+from core.lib.kube.controlplane import CONTROLLER_MANAGER, DISABLED_LOOPS, TERMINATED_PODS_MAX
 from core.lib.kube.go.strconv import parse_int
 from core.linux.kernel.calls import System
 from core.linux.programs.control_plane import api_client, component, credentials, flag_files
@@ -59,7 +59,7 @@ CONTROLLERS = {
     "service-cidr": ("", "service-cidr"),
     "service-lb": ("service", ""),
     "serviceaccount": ("serviceaccount", "serviceaccount"),
-    "serviceaccount-token": ("serviceaccount-token", ""),
+    "serviceaccount-token": ("serviceaccount-token", "serviceaccount-token"),
     "statefulset": ("statefulset", "statefulset"),
     "storage-version-migrator": ("svm", ""),
     "storageversion-garbage-collector": ("storage-version-gc", ""),
@@ -80,8 +80,6 @@ def main(system: System) -> None:
     settings: dict[str, object] = {DISABLED_LOOPS: published(system, "disabled_loops")}
     if (threshold := published(system, TERMINATED_PODS_MAX)) is not None:
         settings[TERMINATED_PODS_MAX] = threshold
-    if system.state.get(ISSUES_NO_TOKENS):  # set before the first commit, so it needs no recorded call
-        settings[ISSUES_NO_TOKENS] = True
     component.supervise(system, CONTROLLER_MANAGER, lambda _: api_client.examine(system, NAME, settings))
     component.say(system, "secure_serving.go:259", "Stopped listening")
 
@@ -112,8 +110,6 @@ def _start(system: System) -> None:
         message = structured("Warning: controller is disabled", controller=f"{name}-controller")
         component.say(system, "controllermanager.go:739", message, WARNING)
     publish(system, disabled_loops=[loop for name in disabled if (loop := CONTROLLERS[name][1])])
-    if "serviceaccount-token" in disabled:
-        publish(system, **{ISSUES_NO_TOKENS: True})
     if GC_THRESHOLD in flags:
         publish(system, **{TERMINATED_PODS_MAX: parse_int(flags[GC_THRESHOLD])})
     api_client.start(system, NAME)

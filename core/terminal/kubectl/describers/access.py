@@ -3,9 +3,9 @@
 from collections.abc import Iterable
 
 from core.lib.apimachinery.templates.govalues import go_text
-from core.lib.apimachinery.validation.configuration import ACCOUNT_ANNOTATION
 from core.lib.kube.errors import qualified
 from core.lib.kube.objects import Obj, annotations_of, key_of
+from core.lib.kube.wellknown import ACCOUNT_ANNOTATION
 from core.terminal.kubectl.describers.common import Context, Lines, heading, identity, listing, metadata
 
 HEADER = ["Resources", "Non-Resource URLs", "Resource Names", "Verbs"]

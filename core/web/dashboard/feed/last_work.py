@@ -19,12 +19,21 @@ USERS = {loop.name: loop.user.name for manager in MANAGERS for loop in CONTROL_L
 
 def controllers_with_same_user(name: str) -> list[str]:
     """Return the other controllers that write as this one's user. A revision does not tell them apart."""
-    return [other for other, user in USERS.items() if user == USERS[name] and other != name]
+    if name == LEADER_ELECTION:  # its Lease and its Event count as no other controller's write
+        return []
+    return [other for other, user in USERS.items() if user == USERS[name] and other not in (name, LEADER_ELECTION)]
 
 
 def shared_account(name: str) -> str:
     """Return the name of a controller's ServiceAccount if others use it too, or else an empty string."""
     return USERS[name].removeprefix(OWN_CLIENTS) if controllers_with_same_user(name) else ""
+
+
+def write_of_controller(writes: Mapping[str, StoredWrite], name: str) -> StoredWrite | None:
+    """Return the last write of a controller's API user, unless it is the Event that announces a new leader."""
+    write = writes.get(USERS[name])
+    is_election = write is not None and write.resource == "events" and USERS[name] == USERS[LEADER_ELECTION]
+    return None if is_election else write
 
 
 def author_of(write: StoredWrite) -> str:
@@ -47,8 +56,8 @@ def snapshot_writes(writes: Mapping[str, StoredWrite]) -> dict[str, dict[str, An
     """Return the snapshot's `last_writes`: by the name of a controller, and the newest of all as `apiserver`."""
     found = {
         name: _entry(write, write.text, shared_account(name))
-        for name, user in USERS.items()
-        if name != LEADER_ELECTION and (write := writes.get(user))  # it only renews its Lease
+        for name in USERS
+        if name != LEADER_ELECTION and (write := write_of_controller(writes, name))  # it only renews its Lease
     }
     if newest := newest_write(writes):
         found["apiserver"] = _entry(*newest)

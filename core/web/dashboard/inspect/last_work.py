@@ -20,11 +20,11 @@ from core.simulator.engine.components import CONTROL_LOOPS
 from core.web.dashboard.feed.last_work import (
     LEADER_ELECTION,
     MANAGERS,
-    USERS,
     author_of,
     controllers_with_same_user,
     newest_write,
     shared_account,
+    write_of_controller,
 )
 
 NOT_SHOWN = marked("not shown during this exercise")
@@ -55,9 +55,12 @@ def of_controller(view: ClusterView, name: str) -> LastWork:
     """Return the last write of a controller's API user."""
     if name == LEADER_ELECTION:
         return _of_leader_election(view)
-    work = _of_user(view, USERS[name])
+    write = write_of_controller(view.last_writes, name)
+    if write is None:
+        return _no_write(view)
+    work = _work(view, write)
     account = shared_account(name)
-    if not account or work.age is None:
+    if not account:
         return work
     note = tr(SHARED, account=account, others=", ".join(controllers_with_same_user(name)))
     return replace(work, account=account, notes=(note, *work.notes))

@@ -21,6 +21,7 @@ from core.web.dashboard.inspect.controller.facts import loops
 from core.web.dashboard.inspect.text_view.tables import tables
 from tests.support.analysis.why.outlook import get, inject
 from tests.support.builders import make_pod
+from tests.support.simulator.engine.credentials import SECRET
 from tests.support.web.dashboard.demo import working_world
 from tests.support.web.dashboard.recorded_site import in_virtual_time
 from tests.support.world import World
@@ -105,6 +106,16 @@ def test_a_runtime_lists_its_actions_from_the_newest():
 def test_the_write_of_a_shared_account_is_not_given_to_one_controller(world: World):
     assert "shares the ServiceAccount node-controller with node," in text_of(world, "inspect/controller/taint-eviction")
     assert "taint-eviction shared account node-controller:" in text_of(world, "inspect/controllers/")
+
+
+def test_the_token_controller_shares_no_write_with_the_leader_election(world: World):
+    assert last_work.of_controller(view_of(world), "serviceaccount-token").text == "has not written anything"
+    assert "serviceaccount-token" not in get(world, "snapshot.json").json()["last_writes"]
+    world.create("secrets", SECRET)
+    world.patch("secrets", "default", "ci", {"data": None})
+    world.run(10)
+    work = last_work.of_controller(view_of(world), "serviceaccount-token")
+    assert (work.text, work.account) == ("changed Secret ci", "")
 
 
 def test_a_person_who_impersonates_a_controller_does_not_do_its_work(world: World):

@@ -13,7 +13,7 @@ export const WINDOWS = {
 
 /** The control loops of a real cluster, as the snapshot names them. */
 export const LOOPS = {
-  cluster: ['namespace', 'serviceaccount', 'root-ca-certificate-publisher', 'clusterrole-aggregation', 'resourcequota', 'disruption', 'garbagecollector', 'leader-election'],
+  cluster: ['namespace', 'serviceaccount', 'serviceaccount-token', 'root-ca-certificate-publisher', 'clusterrole-aggregation', 'resourcequota', 'disruption', 'garbagecollector', 'leader-election'],
   workloads: ['replicaset', 'replication', 'deployment', 'daemonset', 'statefulset', 'horizontalpodautoscaler'],
   batch: ['job', 'cronjob', 'ttl-after-finished'],
   network: ['endpoint', 'endpoint-slice', 'endpoint-slice-mirroring', 'service-cidr'],
