@@ -22,6 +22,7 @@ GENERATED = re.compile(
 """What the API server draws at random for a new object."""
 LABELS = {"app": "shop"}
 RBAC = "rbac.authorization.k8s.io/v1"
+CLUSTER_KINDS = ("Namespace", "PersistentVolume", "StorageClass", "PriorityClass", "ClusterRole", "ClusterRoleBinding")
 FIRST_WRITES = ("apply", "apply", "apply --server-side", "create", "create --save-config")
 
 
@@ -57,6 +58,9 @@ def manifests(random: Random) -> list[Obj]:
     scaler = {"scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "shop"}, "maxReplicas": 5}
     rule = {"apiGroups": [""], "resources": ["pods"], "verbs": random.sample(["get", "list", "watch"], 2)}
     binding = {"roleRef": {"apiGroup": RBAC.partition("/")[0], "kind": "Role", "name": "shop"}}
+    cluster_binding = {"roleRef": binding["roleRef"] | {"kind": "ClusterRole"}}
+    volume = {"accessModes": ["ReadWriteOnce"], "capacity": {"storage": f"{count}Gi"}, "hostPath": {"path": "/data"}}
+    endpoints = [{"addresses": [f"192.0.2.{count}"]}]
     bodies = {
         "v1 Namespace": {},
         "v1 LimitRange": {"spec": {"limits": [{"type": "Container"} | some(random, default={"cpu": f"{count}00m"})]}},
@@ -81,13 +85,35 @@ def manifests(random: Random) -> list[Obj]:
         "networking.k8s.io/v1 NetworkPolicy": {"spec": {"podSelector": selector} | some(random, ingress=[{}])},
         f"{RBAC} Role": some(random, rules=[rule]),
         f"{RBAC} RoleBinding": binding | some(random, subjects=[{"kind": "ServiceAccount", "name": "shop"}]),
+        f"{RBAC} ClusterRole": some(random, rules=[rule]),
+        f"{RBAC} ClusterRoleBinding": cluster_binding | some(random, subjects=[{"kind": "User", "name": "shop"}]),
+        "v1 PersistentVolume": {"spec": volume | some(random, persistentVolumeReclaimPolicy="Delete")},
+        "storage.k8s.io/v1 StorageClass": {"provisioner": "example.com/a"} | some(random, allowVolumeExpansion=True),
+        "scheduling.k8s.io/v1 PriorityClass": {"value": 100} | some(random, description="shop"),
+        "discovery.k8s.io/v1 EndpointSlice": {"addressType": "IPv4", "endpoints": endpoints, "ports": ports},
     }
-    return [manifest(kind, clone(body), **some(random, labels=texts(random))) for kind, body in bodies.items()]
+    built_in = [manifest(kind, clone(body), **some(random, labels=texts(random))) for kind, body in bodies.items()]
+    return [*built_in, definition(random), manifest("example.com/v1 Kettle", {"spec": texts(random)})]
+
+
+def definition(random: Random) -> Obj:
+    """Return the CustomResourceDefinition of a Kettle, whose schema has a default."""
+    fields = {name: {"type": "string"} for name in "abc"}
+    fields["c"]["default"] = "default"
+    schema = {"type": "object", "properties": {"spec": {"type": "object", "properties": fields}}}
+    spec = {
+        "group": "example.com",
+        "scope": "Namespaced",
+        "names": {"kind": "Kettle", "plural": "kettles"} | some(random, shortNames=["kt"]),
+        "versions": [{"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": schema}}],
+    }
+    header = {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition"}
+    return header | {"metadata": {"name": "kettles.example.com"}, "spec": spec}
 
 
 def manifest(version_and_kind: str, body: Obj, **metadata: object) -> Obj:
     version, kind = version_and_kind.split()
-    place = {"name": "shop"} if kind == "Namespace" else {"name": "shop", "namespace": "shop"}
+    place = {"name": "shop"} if kind in CLUSTER_KINDS else {"name": "shop", "namespace": "shop"}
     return {"apiVersion": version, "kind": kind, "metadata": place | metadata, **body}
 
 
@@ -104,7 +130,8 @@ def shown(outcome: Outcome) -> tuple[object, ...]:
 
 
 def stored(world: World, outcome: Outcome) -> Obj | None:
-    found = [obj for obj in world.all(outcome.document.row.name) if obj["metadata"]["name"] == "shop"]
+    name = outcome.document.obj["metadata"]["name"]
+    found = [obj for obj in world.all(outcome.document.row.name) if obj["metadata"]["name"] == name]
     return clone(without_record(found[0])) if found else None
 
 
@@ -112,7 +139,8 @@ def stored(world: World, outcome: Outcome) -> Obj | None:
 def test_dry_run_equals_what_apply_stores(seed: int) -> None:
     random, world = Random(seed), World(workers=0)
     client = client_of(world)
-    if seed % 3:  # otherwise every object is new
+    is_new = seed % 3 == 0
+    if not is_new:
         for obj in manifests(random):
             kubectl(world, f"{random.choice(FIRST_WRITES)} -f -", stdin=text_of(obj).encode())
         kubectl(world, "-n shop scale deployment shop --replicas=7")
@@ -125,6 +153,8 @@ def test_dry_run_equals_what_apply_stores(seed: int) -> None:
 
         applied = apply(client, text, force=force)
         assert {"created", "configured"} & {each.verdict for each in applied}
+        if is_new and not force:  # so no kind escapes the comparison with an invalid manifest
+            assert [each.faults for each in applied if each.verdict != "created"] == []
         for preview, outcome, old in zip(tried, applied, before, strict=True):
             assert shown(preview) == shown(outcome), preview.document.row.kind
             new = stored(world, preview)
