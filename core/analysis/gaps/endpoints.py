@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from core.analysis.gaps.inventory import SLICES, Inventory
 from core.analysis.gaps.memo import Memo
-from core.analysis.gaps.model import Gap, GapKind, Reason
+from core.analysis.gaps.model import Gap, GapKind, OldPort, Reason
 from core.kubernetes.controllers.network.endpointslice import (
     EndpointSliceController,
     by_service,
@@ -52,12 +52,15 @@ def _compare(service: Obj, candidates: list[Obj], slices: list[Obj]) -> tuple[Ga
     ready, serving = _listed(slices)
     stale = [each for each in ready if each not in desired] + [each for each in serving if each not in pods]
     missing = [each for each in desired if each not in ready]
+    old_ports = _old_ports(service, desired, ready)
     if not slices:
         reason = Reason.ABSENT
     elif stale:
         reason = Reason.STALE_POD
     elif missing:
         reason = Reason.COUNT
+    elif old_ports and all(_labels(ports) <= _labels(ready[each]) for each, ports in desired.items()):
+        reason = Reason.TARGET_PORTS
     elif desired != ready:
         reason = Reason.SETTINGS
     else:
@@ -72,9 +75,28 @@ def _compare(service: Obj, candidates: list[Obj], slices: list[Obj]) -> tuple[Ga
         actual=len(ready),
         missing=tuple(sorted(each.name for each in missing)),
         stale=tuple(sorted(each.name for each in stale)),
+        old_ports=old_ports,
         reason=reason,
     )
     return gap, stale
+
+
+def _old_ports(service: Obj, desired: Backends, ready: Backends) -> tuple[OldPort, ...]:
+    """Return the outdated ports of the endpoints that must stay. kube-proxy ignores a port that the Service lacks."""
+    used = {(port.get("name", ""), port.get("protocol", "TCP")) for port in service["spec"].get("ports") or ()}
+    found: set[OldPort] = set()
+    for backend, ports in ready.items():
+        if desired.get(backend, ports) != ports:
+            found |= _numbered(ports) - _numbered(desired[backend])
+    return tuple(sorted(port for port in found if port.number and (port.name, port.protocol) in used))
+
+
+def _numbered(ports: tuple[EndpointPort, ...]) -> set[OldPort]:
+    return {OldPort(port.name, port.protocol, port.port) for port in ports}
+
+
+def _labels(ports: tuple[EndpointPort, ...]) -> set[tuple[str, str]]:
+    return {(port.name, port.protocol) for port in ports}
 
 
 def _listed(slices: list[Obj]) -> tuple[Backends, list[Backend]]:

@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 from enum import StrEnum
+from typing import NamedTuple
 
 from core.analysis.gaps.availability import Unavailability
 from core.lib.kube.objects import Obj, key_of
@@ -33,11 +34,20 @@ class Reason(StrEnum):
     UNSCHEDULABLE = "unschedulable"  # the scheduler has found no node for any of the Pods
     DELETED_POD = "deleted-pod"  # the `stale` endpoints belong to Pods that are deleted
     STALE_POD = "stale-pod"  # the `stale` endpoints must get no traffic for another reason
+    TARGET_PORTS = "target-ports"  # each port of the Service leads to the right Pods, but some to the `old_ports`
     SETTINGS = "settings"  # the Pods are right, but a port or another setting of the Service is not
     HEARTBEAT = "heartbeat"  # a node's grace period has ended, but its condition is unchanged
     TAINTS = "taints"  # a node lacks the `missing` taints, or still has the `stale` ones
     READY_PODS = "ready-pods"  # a node is not ready, but the `missing` Pods are not marked as not ready
     UNSELECTED = "unselected"  # the count is right, but a workload still owns the `stale` Pods that it does not select
+
+
+class OldPort(NamedTuple):
+    """The Service port with this `name` and `protocol` still leads to the port `number` of its Pods."""
+
+    name: str
+    protocol: str
+    number: int
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -50,6 +60,7 @@ class Gap:
     workload   the top owner, as `deployments.apps/default/web`; empty for a bare Pod, a Service or a Node
     missing    the keys of the Pods that wait, or that have no endpoint or rule yet; for a node, the keys of taints
     stale      the keys of what must go or be replaced; the IP address of an endpoint whose Pod is unknown
+    old_ports  the target ports that the endpoints or the rules still have
     held_by    why the loop cannot work; None while it works, and if an exercise hides anything
     """
 
@@ -64,6 +75,7 @@ class Gap:
     actual: int
     missing: tuple[str, ...] = ()
     stale: tuple[str, ...] = ()
+    old_ports: tuple[OldPort, ...] = ()
     reason: Reason = Reason.COUNT
     held_by: Unavailability | None = None
 

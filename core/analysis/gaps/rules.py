@@ -11,7 +11,7 @@ from core.analysis.gaps.availability import unavailability_of
 from core.analysis.gaps.endpoints import listed_backend
 from core.analysis.gaps.inventory import SLICES, Inventory
 from core.analysis.gaps.memo import Memo
-from core.analysis.gaps.model import Gap, GapKind, Reason
+from core.analysis.gaps.model import Gap, GapKind, OldPort, Reason
 from core.analysis.readmodel.cluster_view import ClusterView, Part
 from core.kubernetes.proxy import iptables, userspace
 from core.kubernetes.proxy.kubeproxy import NO_PORTALS, KubeProxy
@@ -27,15 +27,22 @@ from core.models import ProxyMode, State
 
 NODES_MAX = 12  # whose rules are read; a larger cluster has only the nodes whose kube-proxy cannot work
 SERVICE = re.compile(r'--comment "([a-z0-9-]+/[a-z0-9-]+)[ :"]')
-ENDPOINT = re.compile(r"^-A KUBE-SEP-.* --to-destination ([\d.]+):")
+ENDPOINT = re.compile(r"^-A KUBE-SEP-.* --to-destination ([\d.]+:\d+)")
+SERVICE_PORT = re.compile(r' -p (\w+) -m comment --comment "[^":]+:?([^"]*)"')  # its protocol and its name
+TARGET_PORT = re.compile(r"KUBE-SEP-\w+|(?<=\d):\d+(?=\"|$)")  # the name of an endpoint's chain is a hash of its port
 PROXY_PORT = re.compile(r" --to-ports (\d+)$")
 
 
 class ServiceRules(NamedTuple):
-    """One Service's rules on a node, and the IP addresses of the endpoints to which they lead."""
+    """One Service's rules on a node, and the IP addresses and ports of the endpoints to which they lead."""
 
     lines: frozenset[str] = frozenset()
-    addresses: frozenset[str] = frozenset()
+    targets: frozenset[tuple[str, OldPort]] = frozenset()
+
+    @property
+    def addresses(self) -> frozenset[str]:
+        """The IP addresses of the endpoints."""
+        return frozenset(address for address, _ in self.targets)
 
 
 Table = Mapping[str, ServiceRules]
@@ -102,19 +109,38 @@ def _userspace_table(ports: Mapping[str, list[ServicePort]], address: str) -> Ta
 def split_by_service(text: str, portals: Mapping[str, list[str]]) -> Table:
     """Split a node's rules by the Service in their comments. `portals` has the endpoints of a userspace kube-proxy."""
     lines: dict[str, set[str]] = {}
-    addresses: dict[str, set[str]] = {}
+    endpoints: dict[str, set[tuple[str, OldPort]]] = {}
     for line in text.splitlines():
         if not (service := SERVICE.search(line)):
             continue
-        own, targets = lines.setdefault(service[1], set()), addresses.setdefault(service[1], set())
+        own, targets = lines.setdefault(service[1], set()), endpoints.setdefault(service[1], set())
         own.add(line)
         if endpoint := ENDPOINT.search(line):
-            targets.add(endpoint[1])
+            targets.add(_target(line, endpoint[1]))
         elif portals and (port := PROXY_PORT.search(line)):
             behind = portals.get(port[1], ())
             own.update(f"{port[1]} {each}" for each in behind)
-            targets.update(each.partition(":")[0] for each in behind)
-    return {key: ServiceRules(frozenset(own), frozenset(addresses[key])) for key, own in lines.items()}
+            targets.update(_target(line, each) for each in behind)
+    return {key: ServiceRules(frozenset(own), frozenset(endpoints[key])) for key, own in lines.items()}
+
+
+def _target(rule: str, endpoint: str) -> tuple[str, OldPort]:
+    """Return the address and the port of an endpoint `ip:port` to which a rule leads."""
+    address, _, number = endpoint.partition(":")
+    found = SERVICE_PORT.search(rule)
+    protocol, name = found.groups() if found else ("", "")
+    return address, OldPort(name, protocol.upper(), int(number))
+
+
+def _old_ports(desired: ServiceRules, actual: ServiceRules) -> tuple[OldPort, ...]:
+    """Return the ports in the rules of the endpoints that must get another port."""
+    changed = {(address, port.name, port.protocol) for address, port in desired.targets - actual.targets}
+    outdated = actual.targets - desired.targets
+    return tuple(sorted({port for address, port in outdated if (address, port.name, port.protocol) in changed}))
+
+
+def _without_target_ports(rules: ServiceRules) -> set[str]:
+    return {TARGET_PORT.sub("", line) for line in rules.lines}
 
 
 def _gap(
@@ -128,6 +154,7 @@ def _gap(
     names = {address: str(key_of(pod)) for address, pod in holders.items()} | {
         each.address: each.name for each in listed
     }
+    old_ports = _old_ports(desired, actual)
     if service is None:
         reason = Reason.OWNER_DELETED
     elif not actual.lines:
@@ -135,8 +162,12 @@ def _gap(
     elif stale:
         are_deleted = selector_of(service) and all(map(is_deleting, holders.values()))
         reason = Reason.DELETED_POD if are_deleted else Reason.STALE_POD
+    elif missing:
+        reason = Reason.COUNT
+    elif old_ports and _without_target_ports(desired) == _without_target_ports(actual):
+        reason = Reason.TARGET_PORTS
     else:
-        reason = Reason.COUNT if missing else Reason.SETTINGS
+        reason = Reason.SETTINGS
     return Gap(
         kind=GapKind.RULES,
         loop=KubeProxy.name,
@@ -148,6 +179,7 @@ def _gap(
         actual=len(actual.addresses),
         missing=tuple(sorted(names.get(address, address) for address in missing)),
         stale=tuple(sorted(names.get(address, address) for address in stale)),
+        old_ports=old_ports,
         reason=reason,
     )
 

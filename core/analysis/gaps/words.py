@@ -67,7 +67,7 @@ def _endpoints(gap: Gap) -> str:
         return trn("still lists a deleted Pod", "still lists {count} deleted Pods", len(gap.stale))
     if gap.reason is Reason.STALE_POD:
         return trn("lists {count} stale endpoint", "lists {count} stale endpoints", len(gap.stale))
-    if gap.reason is Reason.SETTINGS:
+    if gap.reason in (Reason.TARGET_PORTS, Reason.SETTINGS):
         return tr("still lists the old ports")
     return trn("{count} ready Pod is not listed yet", "{count} ready Pods are not listed yet", len(gap.missing))
 
@@ -79,7 +79,7 @@ def _rules(gap: Gap) -> str:
         return trn("a rule leads to a deleted Pod", "rules lead to {count} deleted Pods", len(gap.stale))
     if gap.reason is Reason.STALE_POD:
         return trn("a rule leads to a stale endpoint", "rules lead to {count} stale endpoints", len(gap.stale))
-    if gap.reason is Reason.SETTINGS:
+    if gap.reason in (Reason.TARGET_PORTS, Reason.SETTINGS):
         return tr("rules are out of date")
     return trn("{count} endpoint has no rule yet", "{count} endpoints have no rule yet", len(gap.missing))
 

@@ -9,8 +9,10 @@ from core.analysis.gaps import Gap, GapKind, Reason, gaps_of, loop_unavailabilit
 from core.analysis.gaps.availability import FailurePoint
 from core.analysis.incidents.problem import Problem
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.why import old_ports
 from core.analysis.why.endpoints import served_services
 from core.analysis.why.subjects import address_of
+from core.analysis.why.target_port import has_closed_port
 from core.journal.events import Outcome
 from core.kubernetes.kubelet.pod_workers import PodWorkers
 from core.lib.kube.objects import Key, Obj, is_deleting
@@ -108,10 +110,17 @@ def _explains_service(view: ClusterView, part: Problem, service: Obj, key: str) 
         return has_unlisted_pods or any(_lacks_backends(view, gap, service) for gap in part.gaps)
     paths = (path for path in view.recent_traffic.paths if path.service == key)
     failed_at = {path.pod for path in paths if path.outcome != Outcome.SUCCESS}
-    if any(gap.reason is Reason.SETTINGS or not gap.actual for gap in gaps):
+    if any(gap.reason is Reason.SETTINGS or not gap.actual or _fails_at_old_port(view, gap, service) for gap in gaps):
         return bool(failed_at)
     stale = {pod for gap in gaps for pod in gap.stale}
     return bool(stale and failed_at) and all(pod in stale or _is_gone(view, pod) for pod in failed_at)
+
+
+def _fails_at_old_port(view: ClusterView, gap: Gap, service: Obj) -> bool:
+    """If the new target port is closed too, the Service is at fault. In the past, any old port may have been closed."""
+    if view.is_past:
+        return bool(gap.old_ports)
+    return bool(old_ports.closed_ports(view, gap)) and not has_closed_port(view, service)
 
 
 def _is_gone(view: ClusterView, key: str) -> bool:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
-from core.analysis.gaps import Gap, Reason
+from core.analysis.gaps import Gap, GapKind, Reason
 from core.analysis.gaps.availability import FailurePoint
 from core.analysis.incidents.calls import call_problems
 from core.analysis.incidents.detection import failing
@@ -14,16 +14,18 @@ from core.analysis.incidents.undone_work import effect_kind, short_name, unavail
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.calls import pods_in
 from core.analysis.references.model import Field
+from core.analysis.why import old_ports
 from core.analysis.why.containers import reported
 from core.analysis.why.endpoints import served_services
 from core.analysis.why.formatting import short_list
 from core.analysis.why.request_paths import pods_of
 from core.journal.traffic import is_failing, is_troubled
+from core.kubernetes.proxy.services import service_ports
 from core.lib.kube.controlplane import KUBE_PROXY
 from core.lib.kube.objects import Key, key_of
 from core.lib.kube.pods import is_ready
 from core.lib.language import tr, trn
-from core.linux.network.objects import SLICES
+from core.linux.network.objects import SLICES, ListedObjects, slices_by_service
 
 CONTROL_PLANE = {Source.CONTROL_PLANE, Source.MEMBER}
 WITH_STALE_RULES = (KUBE_PROXY, FailurePoint.WIRE)
@@ -57,6 +59,10 @@ def harm_to_users(view: ClusterView, incident: Incident) -> str:
     served = served_services(view.objects, view.objects.all(SLICES))
     if unserved := [short_name(key) for key in map(Key.parse, services) if key not in served]:
         return tr("Requests to {services} would fail, because no endpoint is ready.", services=short_list(unserved))
+    if refusing := _refusing_services(view, incident.problems):
+        return tr(
+            "Requests to {services} can fail, because they still go to a closed port.", services=short_list(refusing)
+        )
     if exposed := _exposed_services(view, incident.problems):
         return tr(
             "Requests to {services} can fail, because some do not reach a running Pod.", services=short_list(exposed)
@@ -66,6 +72,13 @@ def harm_to_users(view: ClusterView, incident: Incident) -> str:
 
 def _is_about_service(problem: Problem) -> bool:
     return problem.subject.startswith("service/") and not problem.fault
+
+
+def _refusing_services(view: ClusterView, problems: Iterable[Problem]) -> list[str]:
+    """Return the Services whose endpoints or rules still have a target port that is closed."""
+    gaps = (gap for problem in problems for gap in problem.gaps if not is_unused_rule(gap))
+    keys = {Key.parse(gap.key) for gap in gaps if old_ports.closed_ports(view, gap)}
+    return [short_name(key) for key in sorted(keys)]
 
 
 def _exposed_services(view: ClusterView, problems: Iterable[Problem]) -> list[str]:
@@ -88,9 +101,20 @@ def _misroutes(view: ClusterView, gap: Gap) -> bool:
     """A stale endpoint does no harm while its Pod runs, and a missing one does none while others serve."""
     if gap.kind not in OF_SERVICES or gap.reason is Reason.OWNER_DELETED or is_unused_rule(gap):
         return False
+    if old_ports.closed_ports(view, gap):
+        return True
     if gap.stale:
         return not stale_pods_run(view, gap)
-    return gap.reason is Reason.SETTINGS or (gap.desired > 0 and gap.actual == 0)
+    if gap.reason is Reason.SETTINGS:
+        return gap.kind is GapKind.RULES or _has_unserved_port(view, gap.key)
+    return gap.desired > 0 and gap.actual == 0
+
+
+def _has_unserved_port(view: ClusterView, key: str) -> bool:
+    """Return whether the EndpointSlices of the Service `namespace/name` have no endpoint for one of its ports."""
+    service = view.objects.get("services", *Key.parse(key))
+    slices = ListedObjects(view.objects.all).find(SLICES, slices_by_service, key)
+    return service is not None and not all(port.usable() for port in service_ports(service, slices))
 
 
 def _services_on(view: ClusterView, node: str) -> set[Key]:
@@ -114,7 +138,8 @@ def is_harmless(view: ClusterView, incident: Incident) -> bool:
     has_troubled_requests = any(map(is_troubled, view.recent_traffic.edges))
     if has_troubled_requests or _exposed_services(view, problems) or any(call_problems(view)):
         return False
-    if any(has_unknown_rules(view, problem) for problem in problems):
+    has_unknown_ports = view.is_past and any(gap.old_ports for problem in problems for gap in problem.gaps)
+    if has_unknown_ports or any(has_unknown_rules(view, problem) for problem in problems):
         return False
     services = (each for each in view.objects.all("services") if not key_of(each).namespace.startswith("kube-"))
     return any(is_ready(pod) for service in services for pod in pods_of(view, service))

@@ -5,7 +5,8 @@ from dataclasses import replace
 
 from core.analysis.gaps import Gap, GapKind, Reason, gaps_of
 from core.analysis.gaps.endpoints import Backend, listed_backend
-from core.analysis.why.answer import Answer, Clause, answer, fails, waits
+from core.analysis.why import old_ports, target_port
+from core.analysis.why.answer import Answer, Clause, answer, fails, holds, waits
 from core.analysis.why.availability import FailurePoint, Unavailability, explained_by, panel_of, unavailability_of
 from core.analysis.why.formatting import short_list
 from core.analysis.why.held_work import held_gaps
@@ -25,15 +26,40 @@ OUTDATED = Symptom(marked("Why is its routing out of date?"), marked("The routin
 NOT_REACHED = Symptom(marked("Why do requests not reach it?"), marked("Requests do not reach {subject}"))
 CONTROLLER = "controller/endpoint-slice"
 KINDS = (GapKind.ENDPOINTS, GapKind.RULES)
+OLD_PORT = {
+    # by the kind of the gap, and whether the port is closed
+    (GapKind.ENDPOINTS, False): marked("The EndpointSlices of {service} still lead to the old port {port}"),
+    (GapKind.ENDPOINTS, True): marked(
+        "The EndpointSlices of {service} still lead to the old port {port}, on which no Pod listens"
+    ),
+    (GapKind.RULES, False): marked("The rules for {service} on {node} still lead to the old port {port}"),
+    (GapKind.RULES, True): marked(
+        "The rules for {service} on {node} still lead to the old port {port}, on which no Pod listens"
+    ),
+}
 
 
 def why(view: View, subject: Subject) -> Answer | None:
     """Explain the first gap that a loop cannot close: of a Service, of a Pod, or of a workload's Services."""
     for gap, cause in held_gaps(view, *KINDS):
         if carries_calls(cause) and _concerns(view, subject, gap):
-            symptom = NOT_REACHED if subject.kind == "pods" else OUTDATED
-            return with_cause(symptom, gap.node, cause, *differences(view, gap))
+            facts = *differences(view, gap), *_coming_refusal(view, subject, gap)
+            return with_cause(_symptom(view, subject, gap), gap.node, cause, *facts)
     return None
+
+
+def _symptom(view: View, subject: Subject, gap: Gap) -> Symptom:
+    if subject.kind == "pods":
+        return NOT_REACHED
+    return target_port.REFUSES if subject.kind == "services" and old_ports.closed_ports(view, gap) else OUTDATED
+
+
+def _coming_refusal(view: View, subject: Subject, gap: Gap) -> list[Clause]:
+    """Warn if the update that the gap waits for leads to a closed port."""
+    if subject.kind != "services" or not gap.old_ports or not target_port.in_spec(view, subject):
+        return []
+    text = tr("After the update, connections will be refused, because no Pod listens on the new targetPort")
+    return [holds(text, subject.address, "spec.ports")]
 
 
 def misrouted_requests(view: View, service: Subject) -> Answer | None:
@@ -43,7 +69,8 @@ def misrouted_requests(view: View, service: Subject) -> Answer | None:
     failed = {path.pod for path in paths}
     is_lost = any(not view.objects.get("pods", *pod.partition("/")[::2]) for pod in failed)
     for gap in gaps_of_service(view, key) if failed else ():
-        if failed & set(gap.stale) or (is_lost and (gap.stale or has_no_route(gap))):
+        reaches_no_pod = is_lost and (gap.stale or has_no_route(gap))
+        if failed & set(gap.stale) or reaches_no_pod or old_ports.closed_ports(view, gap):
             return with_cause(OUTDATED, gap.node, gap.held_by, *differences(view, gap))
     for node, cause in idle_proxies(view) if is_lost and view.is_past else ():  # past rules are not recorded
         return with_cause(OUTDATED, node, cause)
@@ -102,7 +129,8 @@ def with_cause(symptom: Symptom, node: str, cause: Unavailability | None, *facts
 def differences(view: View, gap: Gap) -> list[Clause]:
     """Return a clause for each way in which the endpoints or the rules are wrong."""
     gap = replace(gap, stale=with_pod_names(view, gap.key, gap.stale))
-    texts = _wrong_rules(gap) if gap.kind is GapKind.RULES else _wrong_endpoints(gap)
+    others = _wrong_rules(gap) if gap.kind is GapKind.RULES else _wrong_endpoints(gap)
+    texts = *_wrong_ports(view, gap), *others
     return [*(fails(text, *evidence_of(gap.key, gap.node)) for text in texts), *endpoint_clauses(view, gap)]
 
 
@@ -131,6 +159,14 @@ def evidence_of(service: str, node: str) -> tuple[str, str]:
     return f"service/{service}", trc("a proof", "its endpoints")
 
 
+def _wrong_ports(view: View, gap: Gap) -> Iterator[str]:
+    closed = old_ports.closed_ports(view, gap)
+    if ports := closed or gap.old_ports:
+        numbers = short_list([str(number) for number in sorted({port.number for port in ports})])
+        text = OLD_PORT[gap.kind, bool(closed)]
+        yield tr(text, service=gap.key.partition("/")[2], node=gap.node, port=numbers)
+
+
 def _wrong_endpoints(gap: Gap) -> Iterator[str]:
     service = gap.key.partition("/")[2]
     if gap.stale:
@@ -143,7 +179,7 @@ def _wrong_endpoints(gap: Gap) -> Iterator[str]:
             pods=_names(gap.missing),
             service=service,
         )
-    if not gap.stale and not gap.missing:
+    if not gap.stale and not gap.missing and not gap.old_ports:
         yield tr("The EndpointSlices of {service} do not match the Service's spec", service=service)
 
 
@@ -155,7 +191,7 @@ def _wrong_rules(gap: Gap) -> Iterator[str]:
         yield tr("No rule on {node} leads from {service} to a Pod, so calls from that node fail", **names)
     elif gap.missing:
         yield tr("The rules for {service} on {node} send no requests to {pods}", pods=_names(gap.missing), **names)
-    elif not gap.stale:
+    elif not gap.stale and not gap.old_ports:
         yield tr("The rules for {service} on {node} do not match the Service's spec", **names)
 
 

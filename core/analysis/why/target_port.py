@@ -1,12 +1,12 @@
 """Target port closed: a Service has ready Pods, but none of them listens on the port to which it forwards."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from functools import partial
 
 from core.analysis.readmodel.packet_ends import is_up
 from core.analysis.references.model import Kind, Reference, State
 from core.analysis.references.table import references_of
-from core.analysis.why import loopback
+from core.analysis.why import loopback, old_ports
 from core.analysis.why.answer import Answer, Clause, answer
 from core.analysis.why.containers import reported
 from core.analysis.why.corrections.ports import with_protocol
@@ -30,11 +30,26 @@ REFUSES = Symptom(marked("Why are connections refused?"), marked("{subject} refu
 
 def why(view: View, service: Subject) -> Answer | None:
     """The open ports of the past are unknown."""
-    return closed_port(view, service, () if view.is_past else references_of(view, Kind.TARGET_PORT))
+    return closed_port(view, service, _references(view))
+
+
+def in_spec(view: View, service: Subject) -> Answer | None:
+    """Explain a closed target port even if no rule leads to it yet. `kubectl port-forward` reads only the spec."""
+    return next((found for _, found in _closed_ports(view, service, _references(view))), None)
 
 
 def closed_port(view: View, service: Subject, references: Iterable[Reference]) -> Answer | None:
-    """Explain the first target port that no Pod has open. A UDP port counts only if the Service has no open port."""
+    """Explain the first target port that no Pod has open, unless connections still go to an earlier, open one."""
+    closed = _closed_ports(view, service, references)
+    return next((found for port, found in closed if not old_ports.keeps_open_port(view, service.obj, port)), None)
+
+
+def _references(view: View) -> Iterable[Reference]:
+    return () if view.is_past else references_of(view, Kind.TARGET_PORT)
+
+
+def _closed_ports(view: View, service: Subject, references: Iterable[Reference]) -> Iterator[tuple[Obj, Answer]]:
+    """Yield each port whose target is closed, and why. A UDP port counts only if the Service has no open port."""
     own = [each for each in references if each.source.address == ("services", *service.key) and not each.is_optional]
     open_ports = {each.source for each in own if each.state == State.MET}
     for reference in (each for each in own if each.source not in open_ports):
@@ -44,8 +59,7 @@ def closed_port(view: View, service: Subject, references: Iterable[Reference]) -
         for port in service.obj["spec"]["ports"][index : index + 1]:
             is_needed = port.get("protocol", "TCP") == "TCP" or not open_ports
             if pod and is_needed and (clause := _clause(view, reference, port, pod)):
-                return answer(REFUSES, *_policy(view, service, pod), clause, *port_assumption(view, pod))
-    return None
+                yield port, answer(REFUSES, *_policy(view, service, pod), clause, *port_assumption(view, pod))
 
 
 def _policy(view: View, service: Subject, pod: Obj) -> list[Clause]:

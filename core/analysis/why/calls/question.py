@@ -115,7 +115,7 @@ def _by_objects(view: View, call: FailedCall) -> Answer | None:
     service = view.objects.get("services", *call.target.partition("/")[::2]) if call.cause in CONNECTIONS else None
     subject = Subject(f"service/{call.target}", "services", obj=service or {})
     if service and not found and not call.status and call.cause != Cause.NO_RESPONSE:
-        return target_port.why(view, subject) if call.pod else endpoints.why(view, subject)
+        return target_port.in_spec(view, subject) if call.pod else endpoints.why(view, subject)
     return found
 
 

@@ -1,8 +1,8 @@
-"""Why a call to a Service went to the wrong Pod, or to none: an endpoint or a rule is out of date."""
+"""Why a call to a Service went to the wrong Pod or port, or to no Pod: an endpoint or a rule is out of date."""
 
 from core.analysis.gaps import Gap, GapKind, Reason
 from core.analysis.gaps.endpoints import listed_backend
-from core.analysis.why import routing
+from core.analysis.why import old_ports, routing
 from core.analysis.why.answer import Answer, Clause, fails
 from core.analysis.why.manual_writes import endpoint_clauses
 from core.analysis.why.symptoms import Symptom
@@ -22,7 +22,7 @@ def explain(view: View, call: FailedCall, caller: Obj, service: Obj, symptom: Sy
     ports = {port.get(name) for port in service["spec"].get("ports") or () for name in ("port", "nodePort")}
     has_destination = call.pod or is_within(call.address, view.cluster.options.cluster_cidr)
     if has_destination:
-        found = _to_stale_endpoint(view, call, gaps, symptom)
+        found = _to_stale_endpoint(view, call, gaps, symptom) or _to_old_port(view, call, gaps, symptom)
     elif call.port in ports:
         found = _without_rule(view, gaps, symptom)
     else:
@@ -36,6 +36,13 @@ def _to_stale_endpoint(view: View, call: FailedCall, gaps: list[Gap], symptom: S
         if names & set(gap.stale):
             sent = _sent(view, call, gap.node, is_deleted=gap.reason is Reason.DELETED_POD)
             return routing.with_cause(symptom, gap.node, gap.held_by, sent, *endpoint_clauses(view, gap))
+    return None
+
+
+def _to_old_port(view: View, call: FailedCall, gaps: list[Gap], symptom: Symptom) -> Answer | None:
+    for gap in gaps:
+        if any(port.number == call.port for port in old_ports.closed_ports(view, gap)):
+            return routing.with_cause(symptom, gap.node, gap.held_by, *routing.differences(view, gap))
     return None
 
 

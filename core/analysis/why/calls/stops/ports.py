@@ -46,7 +46,7 @@ def at_pod(stopped: StoppedCall) -> Answer | None:
         return found
     if server is None or is_open(stopped, server) or _leads_elsewhere(stopped):
         return None
-    if service and (found := target_port.why(view, Subject(f"service/{call.target}", "services", obj=service))):
+    if service and (found := target_port.in_spec(view, Subject(f"service/{call.target}", "services", obj=service))):
         return found
     if not is_ready(server):
         return stopped.explained(because=f"pod/{call.pod}")

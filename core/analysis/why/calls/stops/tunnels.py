@@ -136,6 +136,6 @@ def _wrong_target_port(stopped: StoppedCall, server: Obj) -> Iterator[Clause]:
         targets = (endpointutil.target_port(each, server) for each in service["spec"].get("ports") or ())
         if selects(service, server) and stopped.call.port in targets:
             subject = Subject(f"service/{key_of(service)}", "services", obj=service)
-            if found := target_port.why(stopped.view, subject):
+            if found := target_port.in_spec(stopped.view, subject):
                 yield from found.clauses
                 return
