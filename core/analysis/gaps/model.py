@@ -79,6 +79,12 @@ class Gap:
     reason: Reason = Reason.COUNT
     held_by: Unavailability | None = None
 
+    @property
+    def work(self) -> int:
+        """What the gap adds to a count of work: each Pod that waits for the scheduler or a kubelet, or else one."""
+        is_of_pods = self.kind in (GapKind.BINDING, GapKind.START, GapKind.STOP)
+        return abs(self.desired - self.actual) if is_of_pods else 1
+
 
 @dataclass(frozen=True, slots=True)
 class ReplicaCounts:

@@ -99,19 +99,18 @@ export function disabledNotes(state) {
   return [...named, tr('partly disabled'), tr('partly off')];
 }
 
-const OF_PODS = ['binding', 'start', 'stop']; // such a gap stands for all waiting Pods of a workload
+/** @type {(gaps: Gap[]) => number} Includes the work of the gaps that the feed omits. */
+export const workCount = (gaps) => gaps.reduce((sum, gap) => sum + gap.work + (gap.omitted_work ?? 0), 0);
 
-/** @type {(gaps: Gap[]) => number} Counts each Pod that waits for the scheduler or a kubelet, and each other gap once. */
-export const workCount = (gaps) =>
-  gaps.reduce((sum, { kind, desired, actual }) => sum + (OF_PODS.includes(kind) ? Math.abs(desired - actual) : 1), 0);
+/** @type {(gaps: Gap[], written: number) => number} The work that remains when the first gaps are written out. */
+const workAfter = (gaps, written) => gaps.slice(0, written).reduce((rest, { work }) => rest - work, workCount(gaps));
 
-/** @type {(gaps: Gap[]) => string} */
-const moreOf = (gaps) => (gaps.length ? ` (+${workCount(gaps)})` : '');
+/** @type {(gaps: Gap[], written: number) => string} */
+const moreOf = (gaps, written) => (workAfter(gaps, written) ? ` (+${workAfter(gaps, written)})` : '');
 
-/** @type {(gaps: Gap[]) => string[]} The amount of work, in fewer and fewer words. */
-export function gapCount(gaps) {
+/** @type {(gaps: Gap[], count?: number) => string[]} The amount of work, in fewer and fewer words. */
+export function gapCount(gaps, count = workCount(gaps)) {
   const sign = SIGNS[gapTone(gaps)];
-  const count = workCount(gaps);
   if (gaps.every(({ kind }) => kind === 'binding')) {
     return [trn('{count} Pod waits', '{count} Pods wait', count), `${sign} ${count}`];
   }
@@ -121,9 +120,9 @@ export function gapCount(gaps) {
 /** @type {(gaps: Gap[]) => string[]} The first gap with a count of the others, in fewer and fewer words. */
 export function gapLine(gaps) {
   const [first] = gaps;
-  const more = moreOf(gaps.slice(1));
+  const more = moreOf(gaps, 1);
   const all = gaps.map((gap) => `${gapName(gap)}: ${gap.text}`);
-  return [all.slice(0, 2).join(' · ') + moreOf(gaps.slice(2)), all[0] + more, first.text + more];
+  return [all.slice(0, 2).join(' · ') + moreOf(gaps, 2), all[0] + more, first.text + more];
 }
 
 const SPOKEN = 5; // gaps that an accessible name lists
@@ -131,7 +130,8 @@ const SPOKEN = 5; // gaps that an accessible name lists
 /** @type {(gaps: Gap[]) => string} For a screen reader and the tooltip: what is undone, and what holds it up. */
 export function describeGaps(gaps) {
   const listed = gaps.slice(0, SPOKEN).map((gap) => `${gapName(gap)}: ${gap.text}`);
-  const more = gaps.length > SPOKEN ? [`+${workCount(gaps.slice(SPOKEN))}`] : [];
+  const rest = workAfter(gaps, SPOKEN);
+  const more = rest ? [`+${rest}`] : [];
   const reasons = new Set(gaps.flatMap(({ held_by }) => (held_by ? [held_by.text] : [])));
   return [...listed, ...more, ...reasons].join('; ');
 }

@@ -38,6 +38,8 @@
  * @property {string} workload
  * @property {number} desired
  * @property {number} actual
+ * @property {number} work Each Pod that waits for the scheduler or a kubelet, or else 1.
+ * @property {number} [omitted_work] That of the omitted gaps with the same component and kind.
  * @property {string[]} missing The first few.
  * @property {string[]} stale The first few.
  * @property {string} text A phrase that follows the object's name, such as "wants 7, has 3".
@@ -50,7 +52,8 @@
  * @typedef {object} Gaps
  * @property {WorkloadCounts[]} workloads
  * @property {Gap[]} open
- * @property {{ workloads: number, open: number }} [omitted] How many entries a large cluster's lists leave out.
+ * @property {{ workloads: number, open: number, work: number }} [omitted] How many entries a large cluster's lists
+ *   leave out, and the work of those gaps.
  */
 
 /** @typedef {{ s: number } & Record<string, unknown>} TrafficEvent A journal event that counts requests. */

@@ -20,8 +20,9 @@ function moreLabels(folded) {
   const ids = new Set(folded.map(({ id }) => id));
   const gaps = folded.filter(({ parent }) => !parent || ids.has(parent)).flatMap((row) => row.gaps);
   if (!gaps.length) return [tr('{count} more', { count: folded.length }), `+${folded.length}`];
-  const [inWords, withSign] = gapCount(gaps);
-  return [tr('{count} more to do', { count: workCount(gaps) }), `+${inWords}`, withSign];
+  const count = folded.reduce((sum, { omittedWork = 0 }) => sum + omittedWork, workCount(gaps));
+  const [inWords, withSign] = gapCount(gaps, count);
+  return [tr('{count} more to do', { count }), `+${inWords}`, withSign];
 }
 
 /** @type {(folded: Row[], room: number) => { label: string, style: string, w: number }} */

@@ -32,6 +32,7 @@ import { called } from '../words.js';
  * @property {string} says
  * @property {Gap[]} gaps Those that it writes out.
  * @property {number} rank With a higher one, it folds later.
+ * @property {number} [omittedWork] Only in the row of what the feed omits.
  * @property {Workload} [workload]
  * @property {string} [parent] The id of the workload's row, for that of its gap.
  * @property {string[]} [childNames] The names that are enough below the workload's row.
@@ -108,7 +109,8 @@ function namesOf({ resource, key }, namesakes) {
  * @returns {Row[]}
  */
 export function workloadRows(state, isPinned = () => false) {
-  const own = bySubject(gapsAt(state, 'controller-manager').filter((gap) => !isYours(gap))); // your card has those
+  const managed = gapsAt(state, 'controller-manager').filter((gap) => !isYours(gap)); // your card has those
+  const own = bySubject(managed.map((gap) => ({ ...gap, omitted_work: 0 }))); // that has a row of its own
   const waiting = new Set(openGaps(state).map(subjectOf));
   /** @type {Map<string, Workload[]>} */
   const namesakes = new Map();
@@ -176,9 +178,9 @@ function detailRow(gap, { id, names: [name] }) {
 
 /** @type {(state: State) => Row[]} The feed leaves out a part of very long lists. This row opens the panel that has all workloads. */
 function omittedRows({ gaps }) {
-  const { workloads = 0, open = 0 } = gaps?.omitted ?? {};
-  if (!workloads && !open) return [];
-  const notes = [open ? tr('{count} more to do', { count: open }) : `+${workloads}`];
+  const { workloads = 0, work = 0 } = gaps?.omitted ?? {};
+  if (!workloads && !work) return [];
+  const notes = [work ? tr('{count} more to do', { count: work }) : `+${workloads}`];
   return [
     {
       id: 'omitted',
@@ -186,8 +188,9 @@ function omittedRows({ gaps }) {
       says: '',
       names: [tr('Workloads')],
       notes,
-      tone: open ? 'wait' : 'mute',
+      tone: work ? 'wait' : 'mute',
       gaps: [],
+      omittedWork: work,
       rank: RANKS.quiet,
     },
   ];

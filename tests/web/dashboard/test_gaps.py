@@ -13,11 +13,13 @@ from core.web.dashboard.feed.batches import Position
 from core.web.dashboard.feed.reader import FeedReader
 from core.web.dashboard.feed.replay import batches_between
 from core.web.dashboard.feed.snapshot import snapshot, snapshot_then
+from core.web.dashboard.inspect.text_view.desired_state import undone_work
 from core.web.dashboard.inspect.workload import facts
 from core.web.dashboard.marks.slots import replicas
 from core.web.dashboard.recording.present import FeedCursor
 from tests.support.analysis.gaps import AGENT, DB, SERVICE, WEB, change, delete_pod, inject, varied_world
 from tests.support.builders import make_pod
+from tests.support.gaps.cases import DEPLOYMENTS, workload
 from tests.support.wall_clock import stop_wall_clock
 from tests.support.web.dashboard.demo import moment_of
 
@@ -201,7 +203,19 @@ def test_long_lists_keep_what_is_held_up(monkeypatch):
     page.run(2)
     assert [gap["key"] for gap in page.gaps["open"] if gap["held_by"]] == ["default/agent"]
     assert [row["key"] for row in page.gaps["workloads"]] == ["default/agent"]
-    assert page.gaps["omitted"] == {"workloads": 6, "open": 3}
+    assert page.gaps["omitted"] == {"workloads": 6, "open": 3, "work": 3}
+
+
+def test_omitted_gaps_count_their_waiting_pods(monkeypatch):
+    monkeypatch.setattr(gaps, "OPEN_MAX", 1)
+    page = Page()
+    inject(page.world, "kill scheduler")
+    for name in "ab":
+        page.world.create(DEPLOYMENTS, workload(DEPLOYMENTS, name))  # each has two Pods
+    page.run(2)
+    assert undone_work(moment_of(page.world))[1] == 2
+    assert [(gap["work"], gap["omitted_work"]) for gap in page.gaps["open"]] == [(2, 2)]
+    assert page.gaps["omitted"] == {"workloads": 0, "open": 1, "work": 2}
 
 
 @pytest.mark.parametrize(

@@ -27,6 +27,7 @@ from core.simulator.engine.nodes.disks import load_proxy_notes
 from core.web.dashboard.feed.spec_times import created_at, spec_changed_at
 
 GapsPart = dict[str, Any]
+Place = tuple[str, str]  # a component, and a kind of gap
 WORKLOADS_MAX, OPEN_MAX, NAMES_MAX = 100, 60, 3
 
 
@@ -62,9 +63,31 @@ def _part(view: ClusterView) -> GapsPart:
     gaps = [gap for gap in survey.gaps if not _points_at_hidden(gap, view.hidden)]
     shown = _most_important(gaps)
     rows = _workload_rows(view, survey, {gap.workload for gap in shown})
-    part: GapsPart = {"workloads": rows, "open": list(map(_on_wire, shown))}
-    omitted = {"workloads": len(survey.workloads) - len(rows), "open": len(gaps) - len(shown)}
+    omitted_work = _work_by_place(gaps) - _work_by_place(shown)
+    part: GapsPart = {"workloads": rows, "open": _open_rows(shown, omitted_work)}
+    omitted = {
+        "workloads": len(survey.workloads) - len(rows),
+        "open": len(gaps) - len(shown),
+        "work": omitted_work.total(),
+    }
     return part | {"omitted": omitted} if any(omitted.values()) else part
+
+
+def _work_by_place(gaps: list[Gap]) -> Counter[Place]:
+    work: Counter[Place] = Counter()
+    for gap in gaps:
+        work[gap.component, gap.kind] += gap.work
+    return work
+
+
+def _open_rows(shown: list[Gap], omitted_work: Counter[Place]) -> list[dict[str, Any]]:
+    """The last gap of each component and kind has the work of the omitted ones, so that a card can count it."""
+    rows = list(map(_on_wire, shown))
+    last_rows = {(row["component"], row["kind"]): row for row in rows}
+    for place, row in last_rows.items():
+        if work := omitted_work[place]:
+            row["omitted_work"] = work
+    return rows
 
 
 def _points_at_hidden(gap: Gap, hidden: Mapping[str, str]) -> bool:
@@ -79,7 +102,7 @@ def _most_important(gaps: list[Gap]) -> list[Gap]:
     """Keep the gaps that are held up first, and one of each component and kind before a second one."""
     if len(gaps) <= OPEN_MAX:
         return gaps
-    seen: Counter[tuple[str, str]] = Counter()
+    seen: Counter[Place] = Counter()
     ranks = []
     for index, gap in enumerate(gaps):
         ranks.append((gap.held_by is None, seen[gap.component, gap.kind], index))
@@ -149,6 +172,7 @@ def _on_wire(gap: Gap) -> dict[str, Any]:
         "workload": gap.workload,
         "desired": gap.desired,
         "actual": gap.actual,
+        "work": gap.work,
         "missing": list(gap.missing[:NAMES_MAX]),
         "stale": list(gap.stale[:NAMES_MAX]),
         "text": describe(gap),

@@ -3,11 +3,13 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { drawnParts } from '../../../../static/js/draw/node-cards.js';
 import { LastingGaps } from '../../../../static/js/gaps/lasting.js';
-import { gapCount, gapId, gapLine, gapTone } from '../../../../static/js/gaps/words.js';
+import { describeGaps, gapCount, gapId, gapLine, gapTone } from '../../../../static/js/gaps/words.js';
 import { WHOLE, layout } from '../../../../static/js/layout.js';
 import { stripsOf } from '../../../../static/js/layout/strips.js';
 import { fromSnapshot } from '../../../../static/js/model/state.js';
 import { drawWorkloadRows } from '../../../../static/js/workloads/draw.js';
+import { measureMore } from '../../../../static/js/workloads/more.js';
+import { workloadRows } from '../../../../static/js/workloads/rows.js';
 import { slotsOf } from '../../../../static/js/workloads/slots.js';
 import { drawnGaps } from '../../../support/web/dashboard/drawn_gaps.mjs';
 import { dice } from './chance.mjs';
@@ -46,6 +48,7 @@ function gap(kind, { name = 'web', node = 'worker-1', isHeld = true } = {}) {
   const key = resource === 'nodes' ? node : `default/${name}`;
   return {
     ...{ kind, loop, component, resource, key, text, desired: 2, actual: 0, missing: [], stale: ['default/gone'] },
+    work: ['binding', 'start', 'stop'].includes(kind) ? 2 : 1,
     node: isOnNode || resource === 'nodes' ? node : '',
     workload: resource === DEPLOYMENTS ? `${resource}/${key}` : '',
     held_by: isHeld ? { target: component, text: `${component} is stopped` } : null,
@@ -283,7 +286,7 @@ test("a row calls a controller by its kind, and never by the loop's internal nam
 });
 
 test("the scheduler's card counts the waiting Pods, and not their workloads", () => {
-  const open = ['web', 'shop'].map((name) => ({ ...gap('binding', { name }), desired: 5, actual: 2 }));
+  const open = ['web', 'shop'].map((name) => ({ ...gap('binding', { name }), desired: 5, actual: 2, work: 3 }));
   const pods = Object.fromEntries(range(6).map((index) => [`default/web-${index}`, pod('', { word: 'Pending' })]));
   const state = cluster([workload('web')], open, { pods, broken: { scheduler: 'stopped' } });
   assert.ok(allWordsOf(state, [1011, 518]).includes('6 Pods wait'));
@@ -319,9 +322,25 @@ test('the count of the folded rows does not repeat the work of the rows in sight
 });
 
 test('a count of work counts each Pod that waits for a kubelet', () => {
-  const stop = (name, pods) => ({ ...gap('stop', { name }), desired: 0, actual: pods });
+  const stop = (name, pods) => ({ ...gap('stop', { name }), desired: 0, actual: pods, work: pods });
   const start = { ...gap('start'), desired: 5, actual: 3 };
   assert.equal(gapCount([start, stop('web', 1)])[0], '3 to do');
   assert.equal(gapLine([stop('web', 1), stop('api', 3)]).at(-1), '1 Pod is still terminating (+3)');
   assert.equal(gapCount([gap('pods'), gap('endpoints')])[0], '2 to do');
+});
+
+test("a component's count includes the work that the feed omits", () => {
+  const waiting = [{ ...gap('binding'), omitted_work: 7 }];
+  assert.equal(gapCount(waiting)[0], '9 Pods wait');
+  assert.equal(gapLine(waiting).at(-1), '2 Pods have no node yet (+7)');
+  assert.match(describeGaps(waiting), /; \+7;/);
+});
+
+test("omitted work is counted in a row of its own, and in no workload's", () => {
+  const state = cluster([workload('web')], [{ ...gap('pods'), omitted_work: 1 }]);
+  state.gaps.omitted = { workloads: 0, open: 3, work: 8 };
+  const rows = workloadRows(state);
+  assert.deepEqual(rows.at(-1).notes, ['8 more to do']);
+  assert.equal(gapCount(rows[1].gaps)[0], '1 to do');
+  assert.equal(measureMore(rows, 1000).label, '9 more to do');
 });

@@ -27,11 +27,11 @@ class UndoneWork:
 
 
 def undone_work(view: ClusterView, only: frozenset[str] | None = None) -> tuple[list[UndoneWork], int]:
-    """Return the gaps, those that are held up first, and how many more there are. `only` keeps those of some subjects."""
+    """Return the gaps, those that are held up first, and the count of omitted work. `only` keeps those of some subjects."""
     part = gaps_part(view)
     gaps = sorted(part["open"], key=lambda gap: gap["held_by"] is None)
     matching = (gap for gap in gaps if only is None or only & {_subject_of(gap), f"object/{gap['workload']}"})
-    return list(map(_row, matching)), part.get("omitted", {}).get("open", 0)
+    return list(map(_row, matching)), part.get("omitted", {}).get("work", 0)
 
 
 def _subject_of(gap: dict[str, Any]) -> str:
