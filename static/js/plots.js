@@ -33,7 +33,7 @@ export class Plots {
   }
 
   /** `axis`: {range, left, wide} of the timeline. `at` is the time that is shown, and `subject` that of the open panel. `tables` has the objects at that time. */
-  draw(series, axis, now, at, subject, tables) {
+  draw({ traffic: series, marks }, axis, now, at, subject, tables) {
     const [isBig, wanted] = [this.page.dataset.big === 'true', subject.replace(/^service\//, '')];
     const most = innerHeight < TALL || isBig ? 1 : ROWS_MAX;
     // On a projector, a plot takes height that the diagram's text needs, so it appears only on request.
@@ -44,11 +44,11 @@ export class Plots {
     const xOf = (time) => axis.left + clamp((Math.min(time, now) - from) / (to - from), 0, 1) * axis.wide;
     this.scene.region('plots', (pen) => {
       rows.forEach(([service, seen], i) => pen.group(service, { transform: `translate(0 ${i * ROW})` }, (inside) => {
-        const failures = outages(series.get(service)).filter((one) => one.to > from && one.from <= to).map((one) => ({ ...one, say: tr('{failed} of {requests} failed in {span}', { ...one, span: span(one.to - one.from) }) }));
+        const failures = outages(series.get(service), marks).filter((one) => one.to > from && one.from <= to).map((one) => ({ ...one, say: tr('{failed} of {requests} failed in {span}', { ...one, span: span(one.to - one.from) }) }));
         const reported = failuresOf(`service/${service}`);
         const current = failures.findLast((one) => one.from <= at);
         if (reported && current) current.say = tr('{failed} failed so far', { failed: (reported.failed || total(within(series.get(service), current.from, at)).failed).toLocaleString(document.documentElement.lang) });
-        drawPlots(inside, steps(seen, axis.wide / (to - from)), axis, xOf);
+        drawPlots(inside, steps(seen, axis.wide / (to - from), marks), axis, xOf);
         inside.path('hand', `M${xOf(at)} 0v${ROW}`, 'present');
         drawOutages(inside, failures, axis, xOf);
         const isDeleted = tables && !tables.services?.has(service) && series.get(service)[0][0] <= at;

@@ -38,11 +38,11 @@ export function total(rows) {
  * Rows summed into steps that are wide enough at `scale` pixels a second: [{from, to, requests, failed, millis}].
  * A step does not cross the start or end of an outage, so failures are drawn only while there were some.
  */
-export function steps(rows, scale) {
+export function steps(rows, scale, marks = []) {
   if (!rows.length) return [];
   const rate = total(rows).requests / (rows.at(-1)[0] - rows[0][0] + 1);
   const size = STEPS.find((seconds) => seconds * scale >= STEP_WIDE && (seconds * rate >= ENOUGH || seconds >= SPARSE)) ?? STEPS.at(-1);
-  const edges = [-Infinity, ...outages(rows).flatMap(({ from, to }) => [from, to]), Infinity];
+  const edges = [-Infinity, ...outages(rows, marks).flatMap(({ from, to }) => [from, to]), Infinity];
   const groups = [];
   for (const row of rows) {
     while (edges[1] <= row[0]) edges.shift();
@@ -57,12 +57,21 @@ export function steps(rows, scale) {
   });
 }
 
-/** The periods with failures: [{from, to, requests, failed}]. */
-export function outages(rows) {
+/** Whether the timeline's `marks` have a repair during or after an outage, and then a new cause of the failure at `second`. */
+function hasNewCause({ from, to }, second, marks) {
+  const repair = marks.find(({ at, tone }) => tone === 'ok' && at >= from);
+  return Boolean(repair) && marks.some(({ at, tone }) => tone === 'bad' && at >= repair.at && at >= to && at < second + 1);
+}
+
+/** The periods with failures: [{from, to, requests, failed}]. A short pause does not end one, unless a new cause follows. */
+export function outages(rows, marks = []) {
   const found = [];
   for (const [second, , failed] of rows) {
     if (!failed) continue;
-    if (found.length && second - found.at(-1).to < RECOVERED) found.at(-1).to = second + 1;
+    const last = found.at(-1);
+    const pause = last ? second - last.to : Infinity;
+    const continues = pause === 0 || (pause < RECOVERED && !hasNewCause(last, second, marks));
+    if (continues) last.to = second + 1;
     else found.push({ from: second, to: second + 1 });
   }
   return found.map((outage) => ({ ...outage, ...total(within(rows, outage.from, outage.to - 1)) }));

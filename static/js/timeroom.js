@@ -91,8 +91,9 @@ export class TimeRoom {
       const word = isOn || !this.isLive() ? [this.timeline.isFinal ? '' : tr('PAST STATE'), isOn ? 'was' : 'bad'] : this.timeline.paused ? [this.timeline.asleep ? tr('SUSPENDED') : tr('PAUSED'), 'wait'] : [tr('LIVE'), 'ok'];
       drawSlowClock(this.slow, isOn || !this.isLive() ? {} : this.timeline);
       const shown = { entries: this.play.traffic.entries, services: this.play.state?.tables.services };
-      this.bar.draw(withCauses(this.timeline, this.play.state && !hidesOutlook(this.play.state) ? report()?.marks : []), this.now(), isOn ? this.timeline.started + at : null, word, shown);
-      if (this.bar.range && this.bar.isOpen) this.plots.draw(this.timeline.traffic, this.bar.axis, this.now(), isOn ? this.timeline.started + at : this.now(), this.inspector.subject, this.play.state?.tables);
+      const marked = withCauses(this.timeline, this.play.state && !hidesOutlook(this.play.state) ? report()?.marks : []);
+      this.bar.draw(marked, this.now(), isOn ? this.timeline.started + at : null, word, shown);
+      if (this.bar.range && this.bar.isOpen) this.plots.draw(marked, this.bar.axis, this.now(), isOn ? this.timeline.started + at : this.now(), this.inspector.subject, this.play.state?.tables);
     });
   }
 

@@ -6,9 +6,10 @@ import { podCard } from '../../../static/js/layout/pod-groups.js';
 import { stripsOf } from '../../../static/js/layout/strips.js';
 import { fromSnapshot } from '../../../static/js/model/state.js';
 import { summarizeTraffic } from '../../../static/js/model/traffic-summary.js';
-import { added, outages, within } from '../../../static/js/series.js';
+import { outages } from '../../../static/js/series.js';
+import { begin } from '../../../static/js/timeline.js';
 
-const { snapshot, report, entries, since } = JSON.parse(readFileSync(0, 'utf8'));
+const { snapshot, report, history } = JSON.parse(readFileSync(0, 'utf8'));
 setReport(report);
 const state = withTones(fromSnapshot(snapshot, 0));
 const belief = (node) => beliefOf(state, node, snapshot.now);
@@ -20,10 +21,11 @@ const pods = [...state.tables.pods].map(([key, { node }]) => ({
   subject: `pod/${key}`,
 }));
 const nodes = [...state.tables.nodes.keys()].filter((name) => belief(name).isBroken).map((name) => `node/${name}`);
+const timeline = begin(history, 0);
 const shown = {
   diagram: [...nodes, ...red(pods), ...red(stripsOf(state, { traffic, problems: report.problems })[0].cards)],
   timeline: Object.fromEntries(
-    [...added(new Map(), entries)].map(([name, rows]) => [name, outages(within(rows, since, Infinity)).at(-1)?.failed]),
+    [...timeline.traffic].map(([name, rows]) => [name, outages(rows, timeline.marks).at(-1)?.failed]),
   ),
 };
 process.stdout.write(JSON.stringify(shown));

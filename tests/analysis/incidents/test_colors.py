@@ -7,7 +7,6 @@ from typing import Any
 
 import pytest
 
-from core.journal.traffic import counted_between
 from core.web.dashboard.application.traffic_map import traffic_map
 from core.web.dashboard.parts.rendering import detail_of, part_names
 from tests.support.analysis.incidents.readers import agreed_incidents
@@ -22,10 +21,9 @@ pytestmark = [pytest.mark.system, pytest.mark.django_db(transaction=True)]
 DRAWN = ("node/", "pod/", "service/")
 
 
-def in_browser(world: World, since: float = 0) -> Any:
-    entries = [entry.to_wire() for entry in counted_between(world.cluster.pk, 0, world.now)]
-    given = {"snapshot": get(world, "snapshot.json").json(), "report": get(world).json(), "entries": entries}
-    given["since"] = since
+def in_browser(world: World) -> Any:
+    given = {"snapshot": get(world, "snapshot.json").json(), "report": get(world).json()}
+    given["history"] = get(world, "timeline.json").json()
     script = Path(__file__).with_name("colors.mjs")
     return json.loads(subprocess.check_output(["node", script], input=json.dumps(given), text=True, timeout=60))
 
@@ -71,14 +69,12 @@ def test_red_is_what_the_incidents_call_broken(failure):
 
 
 @pytest.mark.parametrize("pause", [20, in_soak(40)])
-def test_the_pane_counts_the_failures_that_the_timeline_has_since_the_cause(pause):
+def test_the_pane_counts_the_failures_that_the_timeline_labels(pause):
     world = shop()
     inject(world, "fail-http service/default/catalog 50%")
     inject(world, "clear service/default/catalog fail-http")
     world.run(pause)
-    injected = world.now
     inject(world, "fail-http service/default/catalog 50%")
     for _ in range(2):
         world.run(5)
-        plotted = in_browser(world, injected)["timeline"]["default/storefront"]
-        assert agreed_incidents(world)[0]["failed_requests"] == plotted
+        assert agreed_incidents(world)[0]["failed_requests"] == in_browser(world)["timeline"]["default/storefront"]

@@ -33,6 +33,14 @@ test('the timeline says how many requests failed and for how long', () => {
   assert.equal(successRate({ requests: 1000, failed: 1 }), '99 %');
 });
 
+test('a fault that follows a repair begins a new outage', () => {
+  const rows = added(new Map(), [entry(10, 5, 'error'), entry(11, 5, 'error'), entry(30, 2, 'refused')]).get('default/web');
+  const counts = (...marks) => outages(rows, marks.map(([at, tone]) => ({ at, tone }))).map(({ failed }) => failed);
+  assert.deepEqual(counts([9, 'bad'], [12, 'ok'], [29.5, 'bad']), [10, 2]);
+  assert.deepEqual(counts([9, 'bad'], [29.5, 'bad']), [12], 'the first fault is still active');
+  assert.deepEqual(counts([9, 'bad'], [10.2, 'ok'], [11, 'bad']), [12], 'the failures have not stopped');
+});
+
 test('the open Service and those with failures are plotted first', () => {
   const series = new Map([['a', [[1, 1, 0, 1]]], ['b', [[1, 1, 1, 1]]], ['c', [[1, 1, 0, 1]]], ['old', [[-99, 1, 1, 1]]]]);
   assert.deepEqual(plotted(series, [0, 60], 2, 'c').map(([service]) => service), ['b', 'c']);
