@@ -49,10 +49,20 @@ def port_label(port: Obj) -> str:
     return f'"{port.get("name") or ""}"/{port.get("protocol", "TCP")}'
 
 
+def needed_ports(service: Obj) -> list[str]:
+    """Return the labels of which a slice must offer one. A headless Service has none, because DNS needs no ports."""
+    return [port_label(port) for port in service["spec"].get("ports") or ()] if has_virtual_ip(service) else []
+
+
+def offered_ports(endpoint_slice: Obj) -> list[str]:
+    """Return the labels of a slice's ports that have a number."""
+    return [port_label(port) for port in endpoint_slice.get("ports") or () if port.get("port")]
+
+
 def uses_slice(service: Obj, endpoint_slice: Obj) -> bool:
-    """Return whether a Service's traffic can reach one of its slices. DNS needs no ports for a headless Service."""
-    ports = service["spec"].get("ports") or ()
-    return not has_virtual_ip(service) or any(routed_ports(endpoint_slice, port) for port in ports)
+    """Return whether a Service's traffic can reach one of its slices. The diagram compares the same two lists."""
+    needed = needed_ports(service)
+    return not needed or any(label in needed for label in offered_ports(endpoint_slice))
 
 
 def service_endpoints(service: Obj, endpoint_slice: Obj) -> list[Obj]:

@@ -9,7 +9,7 @@ import { tr, trn } from '../language.js';
 import { componentState } from '../model/components.js';
 import { nameOf } from '../model/replicas.js';
 import { edgeTone, latencyText, percentText, rateText } from '../model/service-traffic.js';
-import { namespaceOf } from '../model/subjects.js';
+import { usedSlices } from '../model/slices.js';
 import { CLIENTS } from '../model/traffic-summary.js';
 import { isSystemObject } from './pod-groups.js';
 
@@ -24,9 +24,7 @@ const ICONS_MAX = 4; // with more Services, their icons would take a row from th
  */
 function endpointCounts(state) {
   const counts = new Map();
-  for (const [key, slice] of state.tables['endpointslices.discovery.k8s.io'] ?? []) {
-    const namespace = namespaceOf(key);
-    const service = `${namespace}/${slice.service}`;
+  for (const { namespace, service, slice } of usedSlices(state)) {
     const sum = counts.get(service) ?? { ready: 0, total: 0, dead: 0 };
     for (const name of slice.pods ?? []) {
       const pod = state.tables.pods.get(`${namespace}/${name}`);

@@ -4,6 +4,7 @@
 import { withoutNumber } from '../places.js';
 import { componentIn, podsOfComponents } from './machines.js';
 import { NODE_POOLS, storage } from './objects.js';
+import { usedSlices } from './slices.js';
 import { OWNER_RESOURCES, namespaceOf } from './subjects.js';
 
 /** What somebody asked for that led to this: of a pod of a ReplicaSet, the Deployment. '' when nobody did. */
@@ -18,10 +19,7 @@ export function originOf(state, namespace, owner) {
 const podsWhere = (state, test) => [...state.tables.pods].filter(([key, pod]) => test(key, pod)).map(([key]) => `pod/${key}`);
 
 /** The keys of the pods behind each service: [[service, keys]]. */
-const behind = (state) => [...(state.tables['endpointslices.discovery.k8s.io'] ?? [])].map(([key, { service, pods = [] }]) => {
-  const namespace = namespaceOf(key);
-  return [`${namespace}/${service}`, pods.map((name) => `${namespace}/${name}`)];
-});
+const behind = (state) => usedSlices(state).map(({ namespace, service, slice: { pods = [] } }) => [service, pods.map((name) => `${namespace}/${name}`)]);
 
 const volumesOn = (state, node) => storage(state).filter(({ places }) => places.some((place) => place.node === node)).map(({ subject }) => subject);
 

@@ -76,7 +76,14 @@ def test_slice_names_the_pods_behind_its_service() -> None:
         {"addresses": ["192.0.2.1"]},
     ]
     obj = {"metadata": {"labels": {"kubernetes.io/service-name": "web"}}, "endpoints": endpoints}
-    expected = {"service": "web", "ready": 2, "total": 3, "pods": ["web-0", "web-1"], "unready": ["web-1"]}
+    expected = {
+        "service": "web",
+        "offers": [],
+        "ready": 2,
+        "total": 3,
+        "pods": ["web-0", "web-1"],
+        "unready": ["web-1"],
+    }
     assert compact("endpointslices.discovery.k8s.io", obj) == expected
 
 

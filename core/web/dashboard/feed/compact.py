@@ -38,7 +38,7 @@ from core.lib.kube.objects import Obj, annotations_of, condition, controller_of,
 from core.lib.kube.pods import address_count, held_by, is_finished, pod_cidr
 from core.lib.kube.podsummary import summary
 from core.lib.kube.quantities import milli, whole
-from core.lib.kube.services import routed_endpoints, target_pod
+from core.lib.kube.services import needed_ports, offered_ports, routed_endpoints, target_pod
 from core.lib.kube.storage import phase_of as volume_phase
 from core.lib.kube.taints import taints_of
 from core.lib.kube.times import parse_timestamp
@@ -196,6 +196,7 @@ def service(obj: Obj) -> Compact:
     return {
         "ip": spec.get("clusterIP", ""),
         "ports": ports,
+        "needs": needed_ports(obj),
         "type": spec.get("type", "ClusterIP"),
         "selector": ", ".join(f"{name}={value}" for name, value in sorted((spec.get("selector") or {}).items())),
         "warn_at": link_deadline(obj),
@@ -208,6 +209,7 @@ def endpointslice(obj: Obj) -> Compact:
     unready = [entry for entry in endpoints if (entry.get("conditions") or {}).get("ready") is False]
     return {
         "service": labels_of(obj).get(SERVICE_NAME, ""),
+        "offers": offered_ports(obj),
         "ready": len(endpoints) - len(unready),
         "total": len(endpoints),
         "pods": pod_names(endpoints),

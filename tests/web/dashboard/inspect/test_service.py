@@ -1,16 +1,19 @@
 """Services: who answers, and where rules may be old."""
 
+import json
+import subprocess
 from dataclasses import replace
+from pathlib import Path
 
 import pytest
 
 from core.analysis.why.endpoints import served_services
 from core.kubernetes.runtime import Disk
 from core.kubernetes.runtime.records import Rules
-from core.lib.kube.objects import Key
+from core.lib.kube.objects import Key, Obj, key_of
 from core.teaching.game_days.guard_rails import ready_endpoints
 from core.web.dashboard.application.document import Query, document_of
-from core.web.dashboard.feed.compact import endpointslice
+from core.web.dashboard.feed.compact import columns, compact, endpointslice
 from core.web.dashboard.inspect.service import facts, words
 from core.web.dashboard.inspect.service.facts import Endpoint, Service
 from core.web.dashboard.inspect.service.panel import service, services
@@ -128,6 +131,31 @@ def test_a_slice_counts_only_if_it_has_a_port_of_the_service(
     text, _ = asked(view, "service/default/web")
     assert ("kube-proxy ignores the EndpointSlice web-abc12" in text) == (not count)
     assert "create an EndpointSlice" not in text
+
+
+def service_card(obj: Obj, piece: Obj) -> list[str | list[str]]:
+    """Return the note on the diagram's card of a Service, and the Pods that selecting it highlights."""
+    objects = {"services": obj, facts.SLICES: piece}
+    tables = {name: columns({str(key_of(each)): compact(name, each)}) for name, each in objects.items()}
+    script = Path(__file__).with_name("service_card.mjs")
+    return json.loads(subprocess.check_output(["node", script], input=json.dumps(tables), text=True, timeout=60))
+
+
+@pytest.mark.parametrize(
+    ("address", "name", "protocol", "is_used"),
+    [
+        ("10.96.0.9", "", "TCP", True),
+        ("10.96.0.9", "http", "TCP", False),
+        ("10.96.0.9", "", "UDP", False),
+        ("None", "x", "TCP", True),
+    ],
+    ids=["same port", "other name", "other protocol", "headless"],
+)
+def test_the_diagram_counts_the_same_slices(address: str, name: str, protocol: str, is_used: bool) -> None:
+    piece = make_slice("web").port(8080, name, protocol).endpoint("10.0.0.1").obj()
+    piece["endpoints"][0]["targetRef"] = {"kind": "Pod", "name": "web-0"}
+    card = service_card(make_service("web").port(80).at(address).obj(), piece)
+    assert card == (["1 endpoint", ["pod/default/web-0"]] if is_used else ["no endpoints", []])
 
 
 def test_requests_are_turned_up_by_click_and_off() -> None:
