@@ -20,11 +20,25 @@ from core.analysis.why.symptoms import Symptom
 from core.analysis.why.target_port import closed_port
 from core.analysis.why.view import Objects, View
 from core.kubernetes.controllers.network.endpointslice import RESOURCE as SLICES
+from core.kubernetes.controllers.network.endpointslicemirroring import (
+    EndpointSliceMirroringController,
+    desired_slices,
+    should_mirror,
+)
 from core.kubernetes.controllers.network.endpointutil import pods_behind, ports_of
 from core.lib.kube.objects import Key, Obj, is_deleting, is_true, key_of, labels_of
 from core.lib.kube.pods import is_finished, is_ready
 from core.lib.kube.resources import REGISTRY
-from core.lib.kube.services import port_label, selector_of, selects, selects_labels, service_endpoints, uses_slice
+from core.lib.kube.services import (
+    needed_ports,
+    offered_ports,
+    routed_endpoints,
+    selector_of,
+    selects,
+    selects_labels,
+    service_endpoints,
+    uses_slice,
+)
 from core.lib.kube.wellknown import SERVICE_NAME
 from core.lib.language import marked, tr, trc
 
@@ -33,6 +47,10 @@ OTHER_PORTS = marked(
     "kube-proxy ignores the EndpointSlice {slice}, because none of its ports has the name and protocol of a port of the "
     "Service {name}. The Service has {wanted}, and the EndpointSlice has {found}"
 )
+OTHER_ADDRESSES = marked(
+    "The EndpointSlice {slice} has addressType {type}, but the Service {name} uses only IPv4 addresses"
+)
+NOT_UPDATED = marked("Its EndpointSlices are not being updated: {silence}")
 SIMILARITY_MIN = 0.6
 CONTROLLER = "controller/endpoint-slice"
 
@@ -42,14 +60,8 @@ def why(view: View, service: Subject) -> Answer | None:
     selector, slices = selector_of(service.obj), view.objects.all(SLICES, service.key.namespace)
     if service.obj["spec"].get("type") == "ExternalName" or service.key in served_services(view.objects, slices):
         return None
-    if not selector and (unused := _unused_slice(view, service, slices)):
-        return answer(NO_ENDPOINT, unused)
     if not selector:
-        text = tr("The Service {name} has no spec.selector, so it selects no Pods", name=service.key.name)
-        advice = tr("Add a selector with the Pods' labels, or create an EndpointSlice yourself.")
-        mismatch = Mismatch(Field.of("services", service.obj, ("spec", "selector")), "", "", advice=advice)
-        is_intended = service.key == ("default", "kubernetes") or not view.objects.all("pods", service.key.namespace)
-        return None if is_intended else answer(NO_ENDPOINT, fails(text, service.address, "spec", mismatch=mismatch))
+        return _without_selector(view, service, [each for each in slices if _service_key(each) == service.key])
     pods = [pod for pod in view.objects.all("pods", service.key.namespace) if not is_finished(pod)]
     selected = sorted((pod for pod in pods if selects(service.obj, pod)), key=is_deleting)
     if not selected:
@@ -72,24 +84,70 @@ def why(view: View, service: Subject) -> Answer | None:
     if unavailability := controller_unavailability(view, "endpoint-slice"):
         gaps = (gap for gap, _ in held_gaps(view, GapKind.ENDPOINTS) if gap.key == str(service.key))
         writes = [clause for gap in gaps for clause in endpoint_clauses(view, gap)]
-        text = marked("Its EndpointSlices are not being updated: {silence}")
-        return explained_by(unavailability, NO_ENDPOINT, text, *writes)
+        return explained_by(unavailability, NO_ENDPOINT, NOT_UPDATED, *writes)
     text = tr("Its Pods are ready, and the EndpointSlice controller is adding their endpoints")
     return answer(NO_ENDPOINT, waits(text, CONTROLLER, trc("a proof", "its recent activity")))
 
 
-def _unused_slice(view: View, service: Subject, slices: list[Obj]) -> Clause | None:
-    """Explain a slice that a user has written, directly or as Endpoints, with other ports than the Service's."""
-    own = (each for each in slices if _service_key(each) == service.key and each.get("endpoints"))
-    unused = next((each for each in own if not uses_slice(service.obj, each)), None)
-    if unused is None:
+def _without_selector(view: View, service: Subject, slices: list[Obj]) -> Answer | None:
+    """A user writes the slices of such a Service, directly or as Endpoints."""
+    if unusable := _unusable_slice(view, service, slices):
+        return answer(NO_ENDPOINT, unusable)
+    is_intended = service.key == ("default", "kubernetes") or not view.objects.all("pods", service.key.namespace)
+    if is_intended:
         return None
-    wanted = short_list([port_label(port) for port in service.obj["spec"].get("ports") or ()])
-    found = short_list([port_label(port) for port in unused.get("ports") or () if port.get("port")]) or "–"
+    if waiting := _not_mirrored(view, service):
+        return waiting
+    if slices:
+        return answer(NO_ENDPOINT, _unready_slice(view, max(slices, key=lambda each: len(routed_endpoints(each)))))
+    text = tr("The Service {name} has no spec.selector, so it selects no Pods", name=service.key.name)
+    advice = tr("Add a selector with the Pods' labels, or create an EndpointSlice yourself.")
+    mismatch = Mismatch(Field.of("services", service.obj, ("spec", "selector")), "", "", advice=advice)
+    return answer(NO_ENDPOINT, fails(text, service.address, "spec", mismatch=mismatch))
+
+
+def _unusable_slice(view: View, service: Subject, slices: list[Obj]) -> Clause | None:
+    """Explain a slice with other ports than the Service's, or else one with another address type if none is IPv4."""
+    routed = [each for each in slices if routed_endpoints(each)]
+    if unused := next((each for each in routed if not uses_slice(service.obj, each)), None):
+        return _other_ports(view, service, unused)
+    if routed or not (other := next((each for each in slices if each.get("endpoints")), None)):
+        return None
+    text = tr(OTHER_ADDRESSES, slice=key_of(other).name, type=other["addressType"], name=service.key.name)
+    advice = tr("Replace the EndpointSlice with one that has addressType IPv4. You cannot change that field.")
+    return wrong_field(view, text, advice, Field.of(SLICES, other, ("addressType",), other["addressType"]))
+
+
+def _other_ports(view: View, service: Subject, unused: Obj) -> Clause:
+    wanted, found = short_list(needed_ports(service.obj)), short_list(offered_ports(unused)) or "–"
     text = tr(OTHER_PORTS, slice=key_of(unused).name, name=service.key.name, wanted=wanted, found=found)
     advice = tr("Give the port the same name and protocol in the Service and in its EndpointSlice or Endpoints.")
     field = Field.of("services", service.obj, ("spec", "ports"), wanted)
     return wrong_field(view, text, advice, field, Field.of(SLICES, unused, ("ports",)), found=found)
+
+
+def _not_mirrored(view: View, service: Subject) -> Answer | None:
+    """Explain Endpoints that will give the Service a ready endpoint once they are copied to a slice."""
+    endpoints = view.objects.get("endpoints", *service.key)
+    if not endpoints or not should_mirror(endpoints, service.obj):
+        return None
+    if service.key not in served_services(view.objects, desired_slices(endpoints)):
+        return None
+    loop = EndpointSliceMirroringController.name
+    if unavailability := controller_unavailability(view, loop):
+        return explained_by(unavailability, NO_ENDPOINT, NOT_UPDATED)
+    text = tr("A controller is mirroring its Endpoints to an EndpointSlice")
+    return answer(NO_ENDPOINT, waits(text, f"controller/{loop}", trc("a proof", "its recent activity")))
+
+
+def _unready_slice(view: View, endpoint_slice: Obj) -> Clause:
+    name = key_of(endpoint_slice).name
+    if endpoint_slice.get("endpoints"):
+        text = tr("No endpoint in the EndpointSlice {slice} is ready", slice=name)
+    else:
+        text = tr("The EndpointSlice {slice} lists no endpoints", slice=name)
+    advice = tr("The Service has no selector, so list a ready address in its EndpointSlice or Endpoints yourself.")
+    return wrong_field(view, text, advice, Field.of(SLICES, endpoint_slice, ("endpoints",)))
 
 
 def _is_scaled_away(view: View, pod: Obj) -> bool:
@@ -192,7 +250,7 @@ def served_services(objects: Objects, slices: Iterable[Obj]) -> set[Key]:
 
 
 def _service_key(endpoint_slice: Obj) -> Key:
-    return Key(key_of(endpoint_slice).namespace, labels_of(endpoint_slice).get(SERVICE_NAME, ""))
+    return Key(endpoint_slice["metadata"]["namespace"], labels_of(endpoint_slice).get(SERVICE_NAME, ""))
 
 
 def written(labels: dict[str, str]) -> str:
