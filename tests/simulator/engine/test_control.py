@@ -249,14 +249,32 @@ def test_what_is_said_to_come_next_is_what_the_next_step_does():
         assert said is None or step["did"].lower().startswith(said[1])
 
 
-def test_when_nobody_has_anything_to_do_a_timer_is_next():
+def test_an_empty_cluster_has_only_the_timers_of_leases():
     world = World("quiet", workers=0)
     world.run(64)
     rest(world)
     for _ in range(3):
         control.step(world.cluster)
     told = JournalEntry.objects.filter(cluster=world.cluster, kind="clock").values_list("data", flat=True)
-    assert any(re.search(r"Next, in [\d.]+ s, a timer wakes the .+", data["then"]) for data in told)
+    assert told.last()["then"] == "Apart from heartbeats and leader elections, no control loop has a timer."
+
+
+def test_when_nobody_has_anything_to_do_a_timer_is_next():
+    world = World("starting", workers=1, profile="classroom")
+    world.run(64)
+    rest(world)
+    announced = [step["then"] for step in steps_of(world, 10)]
+    assert any(re.fullmatch(r"Next, in [\d.]+ s, a timer wakes the kubelet on worker-1\.", text) for text in announced)
+
+
+def test_the_next_timer_is_not_that_of_a_renewal():
+    world = World("settled", workers=1)
+    world.run(64)
+    rest(world)
+    announced = [step["then"] for step in steps_of(world, 16) if "timer" in step["then"]]
+    apart = r"Apart from heartbeats and leader elections, the next timer wakes the .+ in [\d.]+ s\."
+    assert any(re.fullmatch(apart, text) for text in announced), announced
+    assert not [text for text in announced if re.search("wakes the (scheduler|(cloud )?controller manager)", text)]
 
 
 def test_who_is_killed_between_two_steps_does_not_do_what_it_wanted():

@@ -1,6 +1,9 @@
 """Runs a step of the clock past the Lease renewals, which would otherwise take most of a user's clicks."""
 
 from core.kubernetes.apiserver.processing.in_flight import is_awaited
+from core.kubernetes.client import Reconciler
+from core.kubernetes.client.leaderelection import LeaderElection
+from core.kubernetes.kubelet.heartbeat import NodeHeartbeat
 from core.lib.kube.errors import ApiError, Conflict
 from core.lib.kube.requests import Request
 from core.lib.kube.resources import LEASES
@@ -35,6 +38,11 @@ def next_writer(driver: Driver) -> Reconcile | None:
             return found
         driver.send_pending()
     return driver.look_ahead()
+
+
+def renews_lease(loop: Reconciler) -> bool:
+    """Return whether a control loop's timer is that of a Lease."""
+    return isinstance(loop, LeaderElection | NodeHeartbeat)
 
 
 def _is_renewal(request: Request) -> bool:

@@ -17,7 +17,7 @@ from core.models import Revision
 from core.simulator.engine.loop.drive import Driven, Driver
 from core.simulator.engine.loop.host import Host
 from core.simulator.engine.loop.reconciles import Reconcile
-from core.simulator.engine.loop.renewals import next_writer
+from core.simulator.engine.loop.renewals import next_writer, renews_lease
 
 NOTHING = noted("No change is due within the next hour.")
 AT_ONCE = 0.05  # virtual seconds; a shorter wait is described as immediate
@@ -103,12 +103,21 @@ def describe_next_step(driver: Driver) -> str:
 
 
 def _describe_next_timer(host: Host) -> str:
-    """Return a sentence about the next timer that wakes a control loop, or an empty string if there is none."""
-    found = host.agenda.next_timer(host.units.is_served)
-    if found is None:
+    """Return a sentence about the next timer that wakes a control loop, or an empty string if there is none.
+
+    It leaves out the timers of Leases. A step stops at one only if its renewal fails or its holder changes.
+    """
+    first = host.agenda.next_timer(host.units.is_served)
+    if first is None:
         return ""
+    found = host.agenda.next_timer(lambda loop: host.units.is_served(loop) and not renews_lease(loop))
+    if found is None:
+        return noted("Apart from heartbeats and leader elections, no control loop has a timer.")
     due, loop = found
     wait = due - host.now()
+    if first[0] < due:
+        message = noted("Apart from heartbeats and leader elections, the next timer wakes {who} in {seconds:.1f} s.")
+        return message.format(seconds=wait, who=_named(loop.id))
     if wait < AT_ONCE:
         return noted("Next, a timer immediately wakes {who}.", who=_named(loop.id))
     return noted("Next, in {seconds:.1f} s, a timer wakes {who}.", seconds=wait, who=_named(loop.id))
