@@ -8,9 +8,10 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from math import ceil, inf
+from operator import attrgetter
 from typing import NamedTuple
 
-from core.analysis.incidents.changes import SLACK, ChangeLog
+from core.analysis.incidents.changes import SLACK, Change, ChangeLog
 from core.analysis.incidents.detection import detect, failing, with_cached_reads
 from core.analysis.incidents.failures import Failures, failures_of
 from core.analysis.incidents.grouping import Incident, incidents, is_noticed_first
@@ -22,7 +23,7 @@ from core.journal.events import Continued, QuorumChanged
 from core.journal.reading import newest
 from core.lib.impairments import ETCD
 from core.lib.language import language
-from core.models import Cluster
+from core.models import Cluster, State
 from core.simulator.engine.history.past import Forgotten
 
 TIMES_MIN, TIMES_MAX = 2, 24  # at which a cluster is read
@@ -37,14 +38,14 @@ CACHED = 1024
 class Ended(NamedTuple):
     """An incident with all the problems that were seen, and the failed requests of its Services by subject.
 
-    The times of a lost quorum are its own. `spans` then has the start and the end of each member's fault, by subject.
+    The times of a lost quorum are its own. `spans` then has the start and the end of each member's fault.
     """
 
     incident: Incident
     start: float
     end: float
     failures: dict[str, Failures]
-    spans: dict[str, tuple[float, float]]
+    spans: dict[Problem, tuple[float, float]]
 
 
 class _History(NamedTuple):
@@ -58,7 +59,7 @@ class _History(NamedTuple):
 class _Period:
     """An incident was seen at the times `first` and `last`, and was gone at `gone`.
 
-    From `replaced_at` on, the problems that remained of it had another cause.
+    At `replaced_at`, another cause began to affect its subjects.
     """
 
     incident: Incident
@@ -66,6 +67,16 @@ class _Period:
     last: float
     gone: float = field(default=inf, compare=False)  # often the present, which would defeat the cache
     replaced_at: float = inf
+
+    @property
+    def start(self) -> float:
+        return self.incident.since or self.first
+
+    @property
+    def fault(self) -> Change | None:
+        """The cause, if it is an injected fault."""
+        cause = self.incident.cause
+        return cause if cause and cause.event else None
 
 
 _observed: dict[tuple[_History, float], list[Incident]] = {}
@@ -159,7 +170,12 @@ def _is_related(one: Incident, other: Incident) -> bool:
 
 def _extend(lasting: list[_Period], incident: Incident, time: float) -> None:
     """Add an incident to the period that it continues, or begin one. During a recovery, its cause can be unknown."""
-    for index, period in sorted(enumerate(lasting), key=lambda each: each[1].replaced_at < inf):
+
+    def rank(period: _Period) -> tuple[bool, bool]:
+        has_same_cause = incident.cause is not None and period.incident.cause == incident.cause
+        return not has_same_cause, period.replaced_at < inf
+
+    for index, period in sorted(enumerate(lasting), key=lambda each: rank(each[1])):
         known = period.incident
         if incident.cause and known.cause in incident.cause.related:  # a second change has made it worse
             lasting[index] = _Period(replace(incident, since=known.since), period.first, time)
@@ -186,10 +202,10 @@ def _has_new_cause(known: Incident, incident: Incident) -> bool:
 
 
 def _with_successor(period: _Period, found: Sequence[Incident]) -> _Period:
-    """Note when a later incident took over the subjects of a period, which would otherwise count its failures."""
-    start = period.incident.since or period.first
+    """Note when another incident took over the subjects of a period, which would otherwise count its failures."""
     onsets = (each.since for each in found if each.since and _is_related(period.incident, each))
-    return replace(period, replaced_at=min([period.replaced_at, *(since for since in onsets if since > start)]))
+    takeovers = (since for since in onsets if since > period.start or period.fault)  # a fault has its own end
+    return replace(period, replaced_at=min([period.replaced_at, *takeovers]))
 
 
 def _history_of(cluster: Cluster) -> _History:
@@ -207,10 +223,9 @@ def _incidents_at(history: _History, time: float) -> list[Incident]:
 @lru_cache(CACHED)
 def _measure(history: _History, period: _Period) -> Ended | None:
     """Find the first second without the incident's problems, and count the failures up to it."""
-    incident = period.incident
-    start = incident.since or period.first
+    incident, start = period.incident, period.start
     try:
-        gone = _first_without(history.cluster, incident, period.last, min(period.gone, period.replaced_at))
+        gone = _first_without(history.cluster, incident, period.last, _latest_end(history.cluster, period))
         view = ClusterView.at(history.cluster, gone)
         end = _end_of(view, incident, start)
     except Forgotten:
@@ -222,6 +237,15 @@ def _measure(history: _History, period: _Period) -> Ended | None:
     problems = sorted(incident.problems, key=lambda each: not is_noticed_first(view, each))
     ended = Ended(replace(incident, problems=tuple(problems)), start, end, failures, {})
     return _of_etcd(view, ended) if _is_about_quorum(problems[0]) else ended
+
+
+def _latest_end(cluster: Cluster, period: _Period) -> float:
+    """Another incident ends a period when it begins, or else when the period's own fault is healed."""
+    if period.replaced_at >= period.gone or period.fault is None:
+        return min(period.gone, period.replaced_at)
+    if healed := dict(ChangeLog(ClusterView.at(cluster, period.gone)).faults).get(period.fault):
+        return max(period.replaced_at, healed)
+    return period.replaced_at if period.replaced_at > period.start else period.gone
 
 
 def _first_without(
@@ -259,8 +283,22 @@ def _of_etcd(view: ClusterView, ended: Ended) -> Ended:
     if not losses:
         problems = tuple(dict.fromkeys([*members, *incident.problems]))
         return ended._replace(incident=replace(incident, problems=problems))
-    regained = max((time for time, has in changes if has and time >= max(losses)), default=ended.end)
-    healed = dict(ChangeLog(view).faults)
-    faults = {problem.subject: incident.fault_on(problem.target) for problem in members}
-    spans = {subject: (each.time, end) for subject, each in faults.items() if each and (end := healed.get(each))}
+    faults = dict(ChangeLog(view).faults)
+    regains = [time for time, has in changes if has and time >= min(losses)]
+    first_regain = min(regains, default=inf)
+    later_faults = (each.time for each in faults if each.time >= first_regain and each not in incident.causes)
+    next_fault = min(later_faults, default=inf)  # a loss from then on is another incident
+    last_loss = max((time for time in losses if time < next_fault - SLACK), default=min(losses))
+    regained = min((time for time in regains if time >= last_loss), default=ended.end)
+    own = {problem: _own_fault(incident, problem) for problem in incident.problems}
+    spans = {problem: (fault.time, end) for problem, fault in own.items() if fault and (end := faults.get(fault))}
     return ended._replace(start=min(losses), end=regained, spans=spans)
+
+
+def _own_fault(incident: Incident, problem: Problem) -> Change | None:
+    """Return the cause that lasts as long as a problem. A member that runs can lack a quorum for less than its fault."""
+    kinds = (problem.fault,) if problem.fault else (State.STOPPED, State.PAUSED)
+    for cause in sorted(incident.causes, key=attrgetter("time"), reverse=True):
+        if any(effect.kind in kinds and effect.target == problem.target for effect in cause.effects):
+            return cause
+    return None

@@ -372,7 +372,7 @@ def _impact(view: ClusterView, ended: Ended, may_work: bool) -> dict[str, Any]:
 
 
 def _harm(view: ClusterView, ended: Ended, problem: Problem) -> str:
-    if times := ended.spans.get(problem.subject):
+    if times := ended.spans.get(problem):
         start, end = (clock(seconds_on_clock(time, view.cluster.started)) for time in times)
         return tr("{symptom}, from {start} to {end}", symptom=problem.symptom, start=start, end=end)
     if problem.fault or (failures := ended.failures.get(problem.subject)) is None:

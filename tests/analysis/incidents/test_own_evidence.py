@@ -137,3 +137,50 @@ def test_another_change_is_no_repair():
     page = with_stale_rules(web_cluster())
     kubectl(page.world, "create configmap other")
     assert page.after(5)["headline"] == "Requests to Service web are failing."
+
+
+def pane_of(report: dict[str, Any]) -> str:
+    return " ".join(strip_tags(report["pane"]).split())
+
+
+@pytest.mark.parametrize(("fault", "repair"), [("kill {0}", "restart {0}"), ("partition {0} {1}", "heal {0}")])
+def test_a_quorum_that_is_lost_twice_has_two_reports(fault, repair):
+    page = Dashboard(web_cluster())
+    first, second = sorted({"etcd-0", "etcd-1", "etcd-2"} - {leader := page.leader()})
+    page.do(fault.format(first, leader))
+    page.after(4)
+    losses = []
+    for _ in range(2):
+        lost = page.do(f"kill {second}")
+        page.after(5)
+        losses.append((lost, page.do(f"restart {second}")))
+        page.after(6)
+    page.do(repair.format(first))
+    pane = pane_of(page.after(5))
+    reported = sorted((each.start, each.end) for each in page.ended() if each.incident.problems[0].name == "etcd")
+    assert reported == [pytest.approx(each, abs=0.1) for each in losses], pane
+    assert "no quorum, from 00:00:22" not in pane
+    assert ("not responding" if "kill" in fault else f"partitioned from {leader}") + ", from 00:00:22" in pane
+
+
+@pytest.mark.parametrize("gap", [0, 3])
+def test_the_report_of_a_node_lasts_until_its_restart_although_a_second_node_has_failed(gap):
+    page = Dashboard(web_cluster())
+    killed = page.do("kill node/worker-1")
+    page.after(gap)
+    page.after(gap)
+    second = page.do("kill node/worker-2")
+    page.after(0)
+    page.after(2)
+    page.after(4)
+    restarted = page.do("restart node/worker-1")
+    page.after(2)
+    page.after(6)
+    last = page.do("restart node/worker-2")
+    pane = pane_of(page.after(12))
+    reported = sorted((each.incident.cause.name, each.start, each.end) for each in page.ended())
+    assert [name for name, *_ in reported] == ["worker-1", "worker-2"], pane
+    assert [times for _, *times in reported] == [
+        pytest.approx([killed, restarted], abs=1.1),
+        pytest.approx([second, last], abs=1.1),
+    ], pane
