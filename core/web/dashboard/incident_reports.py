@@ -313,7 +313,7 @@ def _for_pane(view: ClusterView, incident: Incident, may_work: bool) -> dict[str
         "duration": "" if incident.since is None else span(max(0.0, view.now - incident.since)),
         "failing_since": failures and _on_clock(view, failures.start),
         "end_fault": _end_fault_label(view, incident.cause) if may_act else "",
-        "can_search": may_act and not view.manual_roles and not hides_answers(view),
+        "can_search": may_act and not incident.is_recovering and not view.manual_roles and not hides_answers(view),
         "steps": [_step(clause, _on_clock(view, step.time)) for clause, step in zip(clauses, story.steps, strict=True)],
         "upcoming": [
             _step(reason) | {"due": step.time, "timer": tr("In {span}: {what}.", span="{time}", what=step.text)}

@@ -163,6 +163,14 @@ def test_a_quorum_that_is_lost_twice_has_two_reports(fault, repair):
     assert ("not responding" if "kill" in fault else f"partitioned from {leader}") + ", from 00:00:22" in pane
 
 
+def test_a_recovery_offers_no_fix():
+    page = with_stale_rules(web_cluster())
+    page.do("restart kube-proxy/worker-1")
+    pane = pane_of(page.after(1))
+    assert "are recovering" in pane
+    assert "Find a fix" not in pane
+
+
 @pytest.mark.parametrize("gap", [0, 3])
 def test_the_report_of_a_node_lasts_until_its_restart_although_a_second_node_has_failed(gap):
     page = Dashboard(web_cluster())
