@@ -38,7 +38,7 @@ def failures_of(view: ClusterView, service: str, since: float, earliest: float) 
         if second >= int(since) or start - second <= RECOVERED:
             start = second
     total = sum(count for second, count in failed.items() if second >= start)
-    return Failures(start, max(failed) + 1, total) if total else None
+    return Failures(max(start, earliest), max(failed) + 1, total) if total else None
 
 
 def _by_second(view: ClusterView, service: str, since: float) -> Counter[int]:

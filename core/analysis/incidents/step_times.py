@@ -39,6 +39,8 @@ def _failing_since(view: ClusterView, incident: Incident, evidence: Evidence) ->
         if not part.runs and panel_of(part.target) == subject:
             return view.now - part.age
     if subject.startswith(f"{MEMBER}/"):  # its onset is that of the lost quorum
+        if evidence.what == trc("a proof", "its peers") and len(incident.causes) > 1:
+            return None  # any of these faults can have taken its last peer
         fault = incident.fault_on(subject.removeprefix(f"{MEMBER}/"))
         return fault.time if fault else None
     if subject.startswith("node/") and (age := view.cuts.get(wire_of(subject.removeprefix("node/")))) is not None:

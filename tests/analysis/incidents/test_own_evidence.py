@@ -163,6 +163,27 @@ def test_a_quorum_that_is_lost_twice_has_two_reports(fault, repair):
     assert ("not responding" if "kill" in fault else f"partitioned from {leader}") + ", from 00:00:22" in pane
 
 
+def test_a_member_is_not_cut_off_since_a_fault_that_left_it_a_peer():
+    page = Dashboard(web_cluster())
+    page.do("partition etcd-0 etcd-1")
+    page.after(4)
+    paused = page.do("pause etcd-2")
+    page.after(5)
+    view = view_of(page.world)
+    times = {step.text: step.time for step in story_of(view, incidents(view)[0]).steps}
+    assert times["etcd-0 cannot reach any other member."] is None
+    assert times["etcd-2 is paused."] == pytest.approx(paused, abs=0.1)
+
+
+def test_no_request_fails_before_its_cause():
+    page = Dashboard(web_cluster())
+    page.after(0.5)
+    killed = page.do("kill node/worker-1")
+    page.after(5)
+    [incident] = incidents(view_of(page.world))
+    assert incident.failures.start >= killed
+
+
 def test_a_recovery_offers_no_fix():
     page = with_stale_rules(web_cluster())
     page.do("restart kube-proxy/worker-1")
