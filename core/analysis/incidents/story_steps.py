@@ -18,6 +18,7 @@ from core.analysis.why.answer import Answer, Clause, Next, Verdict, fails
 from core.analysis.why.endpoints import NO_ENDPOINT
 from core.analysis.why.floods import OVERLOADED
 from core.analysis.why.formatting import capitalized
+from core.analysis.why.leader import LEADS
 from core.analysis.why.slow_service import FAILING, SLOW, autoscaler_check
 from core.analysis.why.subjects import ETCD, Subject
 from core.analysis.why.symptoms import NOT_READY
@@ -59,7 +60,8 @@ def _explanation(view: ClusterView, problem: Problem) -> list[Step]:
     if problem.source == Source.OBJECT and role_behind(view, problem.subject):  # which is not why a Pod fails
         subjects[:0] = islice((pod for pod in problem.affected if not role_behind(view, pod)), 1)
     found = (steps_of(view, subject, is_named=True) for subject in subjects)
-    return next(filter(None, found), [])
+    steps = next(filter(None, found), [])
+    return [(subject, answer) for subject, answer in steps if answer.symptom is not LEADS]  # leading is no failure
 
 
 def sections_of(view: ClusterView, incident: Incident, explanations: list[list[Step]]) -> list[Section]:

@@ -175,6 +175,18 @@ def test_a_member_is_not_cut_off_since_a_fault_that_left_it_a_peer():
     assert times["etcd-2 is paused."] == pytest.approx(paused, abs=0.1)
 
 
+def test_an_election_is_no_reason_for_a_fault_on_the_leader():
+    page = Dashboard(web_cluster())
+    page.do(f"kill {(killed := page.leader())}")
+    page.after(4)
+    page.do(f"restart {killed}")
+    page.after(2)
+    page.do(f"partition {page.leader()} {killed}")
+    pane = pane_of(page.after(3))
+    assert "partitioned from" in pane
+    assert "won the election" not in pane, pane
+
+
 def test_no_request_fails_before_its_cause():
     page = Dashboard(web_cluster())
     page.after(0.5)
