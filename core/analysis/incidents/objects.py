@@ -79,9 +79,8 @@ def pod_warn_at(pod: Obj, now: float) -> float | None:
     statuses = (status for _, status in lasting_containers(pod))
     if is_deleting(pod) or all(status.get("restartCount", 0) < RESTARTS_MIN for status in statuses):
         return None
-    return (
-        NOW if any(now < _stable_at(pod, each) for each in reported(pod) if each.last_end.get("finishedAt")) else None
-    )
+    exited = (each for each in reported(pod) if each.last_end.get("finishedAt") and not each.was_ended_by_reboot)
+    return NOW if any(now < _stable_at(pod, each) for each in exited) else None
 
 
 def _stable_at(pod: Obj, container: ContainerReport) -> float:

@@ -46,8 +46,12 @@ class ContainerReport:
         """Whether its last exit followed another one. The kubelet forgets the exits before a long run."""
         start, end = self.last_end.get("startedAt"), self.last_end.get("finishedAt")
         ran_long = bool(start and end and parse_timestamp(end) - parse_timestamp(start) > RESET_AFTER)
-        is_reboot = self.last_end.get("reason") == "Unknown"
-        return self.exits > 1 and not (ran_long or is_reboot)
+        return self.exits > 1 and not (ran_long or self.was_ended_by_reboot)
+
+    @property
+    def was_ended_by_reboot(self) -> bool:
+        """Whether its last run ended because its machine stopped."""
+        return self.last_end.get("reason") == "Unknown"
 
     @property
     def has_completed_once(self) -> bool:

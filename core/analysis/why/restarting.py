@@ -102,7 +102,7 @@ def was_killed(view: View, pod: Subject, container: ContainerReport) -> bool:
 
 def is_in_crash_loop(view: View, container: ContainerReport) -> bool:
     """Return whether a running container has exited repeatedly, and has not outlasted its previous run yet."""
-    is_repeated = container.restarts >= LOOP_RESTARTS and container.last_end.get("reason") != "Unknown"
+    is_repeated = container.restarts >= LOOP_RESTARTS and not container.was_ended_by_reboot
     return bool(container.started_at) and is_repeated and not _has_recovered(view, container)
 
 

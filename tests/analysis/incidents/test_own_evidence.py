@@ -204,6 +204,18 @@ def test_a_recovery_offers_no_fix():
     assert "Find a fix" not in pane
 
 
+def test_the_pods_of_a_node_that_has_started_twice_do_not_keep_restarting():
+    page = Dashboard(web_cluster())
+    for _ in range(2):
+        page.do("kill node/worker-1")
+        page.after(3)
+        page.do("restart node/worker-1")
+        pane = pane_of(page.after(12))
+    assert max(pod["status"]["containerStatuses"][0]["restartCount"] for pod in page.world.all("pods", "default")) == 2
+    assert "keeps restarting" not in pane
+    assert incidents(view_of(page.world)) == []
+
+
 @pytest.mark.parametrize("gap", [0, 3])
 def test_the_report_of_a_node_lasts_until_its_restart_although_a_second_node_has_failed(gap):
     page = Dashboard(web_cluster())
