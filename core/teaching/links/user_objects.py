@@ -6,7 +6,7 @@ from itertools import chain
 from core.lib.chaos_mesh import kinds as chaos_mesh
 from core.lib.kube import bootstraptokens
 from core.lib.kube.manifests import manifest_of
-from core.lib.kube.objects import Obj, annotations_of, clone
+from core.lib.kube.objects import Obj, annotations_of, clone, labels_of
 from core.lib.kube.pods import node_of
 from core.lib.kube.resources import LEASES
 from core.lib.kube.storage import BOUND_BY_CONTROLLER
@@ -62,6 +62,7 @@ class UserObjects:
         manifest, spec = manifest_of(obj), obj.get("spec") or {}
         if "status" in obj and self.has_own_status(obj):
             manifest["status"] = clone(obj["status"])
+        _restore_labels(obj, manifest)
         match obj["kind"] if obj["apiVersion"] == "v1" else "":
             case "Service":  # the history cannot tell a chosen address from an allocated one
                 manifest["spec"] |= {name: spec[name] for name in ADDRESS_FIELDS if name in spec}
@@ -80,6 +81,18 @@ class UserObjects:
             return bool(node_of(self._created[uid_of(pod)]))
         entries = (each for each in pod["metadata"].get("managedFields", ()) if not each.get("subresource"))
         return "f:nodeName" in chain.from_iterable(each.get("fieldsV1", {}).get("f:spec", ()) for each in entries)
+
+
+def _restore_labels(obj: Obj, manifest: Obj) -> None:
+    """An orphaned ReplicaSet selects by `pod-template-hash`. Only a Job gets new labels from the API server."""
+    if (obj["apiVersion"], obj["kind"]) == ("batch/v1", "Job"):
+        return
+    holders = [(obj, manifest)]
+    if obj["apiVersion"] == "apps/v1" and "spec" in obj:
+        holders.append((obj["spec"]["template"], manifest["spec"]["template"]))
+    for source, target in holders:
+        if labels := labels_of(source):
+            target["metadata"]["labels"] = dict(labels)
 
 
 def _reservation(volume: Obj) -> Obj:

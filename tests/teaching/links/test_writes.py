@@ -167,6 +167,18 @@ def test_a_link_keeps_the_objects_and_fields_that_a_component_usually_writes():
         assert owner["uid"] == named(cluster, "deployments.apps", "web")["metadata"]["uid"]
 
 
+def test_a_link_keeps_an_orphaned_replica_set_and_labels_that_a_controller_usually_sets():
+    script = """\
+> kubectl delete deployment web --cascade=orphan
+> kubectl create configmap report
+> kubectl label configmap report job-name=nightly
+> run 10s
+"""
+    copy, differences = copy_and_compare(small_cluster_after(APPLICATION + script))
+    assert differences == []
+    assert (copy.omitted, copy.missing, copy.added, copy.differences) == ([], [], [], [])
+
+
 def test_the_repeated_writes_pass_the_filter_for_secrets():
     script = """\
 > kubectl create secret generic old --from-literal=password=hunter-1000
