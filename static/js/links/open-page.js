@@ -4,7 +4,8 @@ import { html } from '../dom.js';
 import { tr } from '../language.js';
 import { LinkError, parseFragment, utf8Text } from './fragment.js';
 
-const LINK = /^\s*(?:https?:\/\/[^\s#]*)?#((?:check|lab|drill|demo|start|manifests|cluster)=\S*)\s*$/;
+const FRAGMENT = /^\s*#((?:check|lab|drill|demo|start|manifests|cluster)=\S*)\s*$/;
+const ADDRESS = /^\s*<?https?:\/\/[^#]*#((?:check|lab|drill|demo|start|manifests|cluster)(?:=|%3D)[^>]*)>?\s*$/i;
 
 const byId = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
 const form = /** @type {HTMLFormElement} */ (byId('open-link'));
@@ -54,9 +55,15 @@ function fill(text, fields = {}, name = '') {
   form.action = name ? new URL('exercise', textAction).href : textAction;
 }
 
+/** @type {(text: string) => string | undefined} A mail program can wrap a link, put it in brackets or encode it. */
+function fragmentIn(text) {
+  const ofAddress = text.match(ADDRESS)?.[1].replace(/\s/g, '').replace(/%3D/gi, '=');
+  return ofAddress ?? text.match(FRAGMENT)?.[1];
+}
+
 /** @param {string} text */
 function showText(text) {
-  const fragment = text.match(LINK)?.[1];
+  const fragment = fragmentIn(text);
   if (fragment || !area.required) {
     byId('link-problem').replaceChildren();
     fill(text);
@@ -71,6 +78,12 @@ function showAddress() {
 }
 
 area.addEventListener('input', () => showText(area.value));
+form.querySelector('button')?.addEventListener('click', (event) => {
+  const isUnreadLink = area.required && fragmentIn(area.value);
+  if (!isUnreadLink) return;
+  event.preventDefault(); // the server would report it as a wrong manifest
+  showText(area.value);
+});
 file.addEventListener('change', async () => {
   if (file.files?.length) await showFile(file.files[0]);
   file.value = ''; // so that you can choose the file again after you have corrected it

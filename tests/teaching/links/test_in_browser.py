@@ -4,6 +4,7 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, expect
 
+from core.teaching.links.fragments import cluster_fragment
 from tests.support.machine import Machine
 from tests.support.web.dashboard.menus import from_menu
 
@@ -76,3 +77,19 @@ def test_a_file_that_is_not_utf_8_is_refused_by_name(empty_machine: Machine, bro
         choose("utf-8-sig")
         expect(area).to_have_value(text)
         expect(problem).to_be_empty()
+
+
+def test_a_link_from_a_mail_opens_or_is_refused_as_a_link(empty_machine: Machine, browser: Browser) -> None:
+    address = f"http://127.0.0.1:{empty_machine.port}/link/"
+    link = f"{address}#{cluster_fragment(MANIFEST)}"
+    with browser.new_page(viewport=LAPTOP) as page:
+        page.goto(address)
+        area, problem = page.locator("textarea"), page.locator("#link-problem")
+        for pasted in (f"{link[:72]}\n  {link[72:]}\n", f"<{link}>", link.replace("=", "%3D")):
+            area.fill(pasted)
+            expect(area).to_have_value(MANIFEST)
+        area.fill(f"{address}#cluster=1.")
+        page.get_by_role("button", name="Open", exact=True).click()
+        expect(problem).to_contain_text("incomplete or malformed")
+        assert page.url == address
+        expect(page.get_by_text("Preparing your cluster")).to_be_hidden()
