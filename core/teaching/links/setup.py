@@ -20,12 +20,13 @@ from core.simulator.engine.lifecycle.checkpoint import Checkpoint, take
 from core.simulator.engine.lifecycle.shape import BadCluster
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobDied, JobFailed, Requester
-from core.simulator.jobs.work import metered
+from core.simulator.jobs.work import MeteredDriver, metered
 from core.teaching.drills.jobs import LEAD
 from core.teaching.drills.saving.capture import LAST_KINDS
 from core.teaching.drills.setup import NODES_READY
 from core.teaching.expressions.cel_context import mark
 from core.teaching.links.description import Description
+from core.teaching.links.limits import ScriptLimits
 from core.teaching.scripts import jobs
 from core.teaching.scripts.settling import SETTLE_MAX, is_settled
 from core.teaching.scripts.virtual_cluster import POLL, ScriptFailed, VirtualCluster
@@ -42,9 +43,25 @@ TOO_LONG = noted("the script was stopped, because it did not end within {most} m
 TOO_COSTLY = noted("the script was stopped, because it and its cluster took too much processor time or memory")
 
 
+class LimitedDriver(MeteredDriver):
+    """Checks the `limits` in each round, before a controller can act on the latest writes. Raises ScriptFailed."""
+
+    limits: ScriptLimits | None = None
+
+    def _run_processes(self, deadline: float | None) -> None:
+        try:
+            if self.limits:
+                self.limits.check()
+        except BadCluster as error:
+            raise ScriptFailed(str(error)) from None
+        super()._run_processes(deadline)
+
+
 class LimitedCluster(VirtualCluster):
     """Its time ends at `deadline`."""
 
+    driver_class = LimitedDriver
+    driver: LimitedDriver
     deadline = inf
 
     def run(self, seconds: float) -> None:
@@ -102,11 +119,13 @@ def before_script(
         LimitedCluster.create(description.beginning, description.seed, start) as cluster,
     ):
         cluster.run(NODES_READY)
+        limits = ScriptLimits(cluster.host.server.cache, len(description.beginning.worker_names()))
         _create_objects(cluster, description.beginning.objects, on_rejection)
         since, end = mark(cluster.look()), cluster.now() + SETTLE_MAX
         while cluster.now() < end and not is_settled(cluster.look(), since):
             cluster.run(POLL)
         cluster.deadline = cluster.now() + 60 * SCRIPT_MINUTES
+        cluster.driver.limits = limits
         yield cluster
 
 

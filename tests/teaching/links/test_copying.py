@@ -17,7 +17,7 @@ from core.teaching.links.description import parse_description
 from core.teaching.links.fragments import cluster_fragment
 from core.teaching.links.setup import set_up
 from core.teaching.links.timeline import Step, with_waits
-from core.teaching.scripts.virtual_cluster import START, VirtualCluster
+from core.teaching.scripts.virtual_cluster import START, ScriptFailed, VirtualCluster
 from tests.support.soak import cases
 from tests.support.teaching.classroom.people import student_in
 from tests.support.teaching.links import cluster_after, link_of
@@ -240,6 +240,15 @@ def test_a_cluster_with_too_many_objects_is_refused_with_the_limit(client):
     for number in range(201):
         world.create("secrets", {"metadata": {"name": f"s{number}", "namespace": "default"}})
     assert "a link can have at most 200 objects" in client.get("/clusters/test/link").text
+
+
+def test_a_repeated_write_counts_against_the_limit_of_pods():
+    script = "> kill controller-manager\n> run 5s\n> kubectl create deployment web --image=nginx:1.27 --replicas=5000\n"
+    with (
+        cluster_after(script, members=1, workers=1) as original,
+        pytest.raises(ScriptFailed, match="at most 2000 Pods"),
+    ):
+        link_of(original)
 
 
 @pytest.mark.parametrize(

@@ -1,5 +1,6 @@
 """A link opens what it describes, and a bad one creates nothing and keeps its text."""
 
+import json
 import re
 from html import unescape
 
@@ -10,10 +11,12 @@ from core.lib.instance import environment
 from core.lib.kube.node_pools import API_VERSION
 from core.linux.kernel.inodes import FILE, Inode
 from core.models import Cluster, ClusterObject, DemoRun, Exam, HomeFile, LabRun
+from core.simulator.jobs.work import metered
 from core.teaching.drills.drill_lab import DrillLab
-from core.teaching.links import setup
+from core.teaching.links import limits, setup
 from core.teaching.links.description import parse_description
 from core.teaching.links.fragments import cluster_fragment
+from core.teaching.scripts.virtual_cluster import START, ScriptFailed
 from tests.support.teaching.classroom.people import student_in
 from tests.support.world import World
 
@@ -29,6 +32,9 @@ POOL = f"apiVersion: {API_VERSION}\nkind: NodePool\nmetadata: {{name: big}}\nspe
 DEPLOYMENT = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\nspec: {replicas: 100000}\n"
 SMALL = "members: 1\nworkers: 1\n"
 DRILL = "service-unreachable"
+WEB = "kubectl create deployment web --image=nginx:1.27"
+JOB = "kubectl create job batch --image=busybox:1.36 --dry-run=client -o yaml -- sleep 600"
+LITTLE_WORK = setup.WORK_MAX // 10
 
 
 def portable_link(client, url):
@@ -151,6 +157,7 @@ def test_a_script_runs_in_a_new_cluster_and_changes_nothing_else(client):
             pytest.param(f"{SMALL}script: '> {line}'", message, id=line)
             for line, message in (
                 ("kill node/worker-9", "cluster.yaml:"),
+                (f"{WEB} --replicas=5000", "a link can ask for at most 2000 Pods, not 5000"),
                 ("run 99999999s", "did not end within 30 minutes"),
                 ("sleep 99999", "did not end within the limit"),
             )
@@ -161,6 +168,64 @@ def test_a_bad_description_gets_a_message_and_keeps_its_text(client, text, messa
     assert client.post("/link/cluster", {"text": text}).url == f"/link/#{cluster_fragment(text)}"
     assert message in unescape(client.get("/link/").text)
     assert not Cluster.objects.exists()
+
+
+def with_script(*commands, settings=SMALL):
+    return f"{settings}script: |\n" + "".join(f"  > {command}\n" for command in commands)
+
+
+def patch(target, **spec):
+    return f"kubectl patch {target} --type=merge -p '{json.dumps({'spec': spec})}'"
+
+
+@pytest.mark.parametrize(
+    ("commands", "number"),
+    [
+        pytest.param([WEB, "kubectl scale deployment web --replicas=5000"], 5000, id="scale"),
+        pytest.param([f"{WEB} --replicas=5000 || true"], 5000, id="create"),
+        pytest.param([WEB, f"{patch('deployment web', replicas=5000)}; sleep 60"], 5000, id="patch"),
+        pytest.param([f"{WEB} --replicas=5000 --dry-run=client -o yaml | kubectl apply -f -"], 5000, id="apply"),
+        pytest.param([WEB, "kubectl autoscale deployment web --min=5000 --max=6000"], 5000, id="autoscale"),
+        pytest.param([f"{JOB} | sed 's/^spec:/&\\n  parallelism: 5000/' | kubectl create -f -"], 5000, id="job"),
+        pytest.param(
+            [
+                "kill controller-manager",
+                "for n in a b c; do kubectl create deploy $n --image=x --replicas=$((7*100)); done",
+            ],
+            2100,
+            id="sum",
+        ),
+    ],
+)
+def test_a_script_is_stopped_by_the_write_that_asks_for_too_many_pods(commands, number, caplog):
+    description = parse_description(with_script(*commands))
+    with pytest.raises(ScriptFailed, match=f"a link can ask for at most 2000 Pods, not {number}$"):
+        metered(LITTLE_WORK, setup.set_up, description, START)
+    assert not caplog.records
+
+
+def test_a_script_is_stopped_by_the_write_that_asks_for_too_many_workers():
+    text = with_script(patch("nodepool worker", replicas=300, maxSize=300), settings="autoscale: '1:2'\n")
+    with pytest.raises(ScriptFailed, match="a link can have at most 200 workers, not 300"):
+        metered(LITTLE_WORK, setup.set_up, parse_description(text), START)
+
+
+def test_the_limit_counts_each_pod_once_and_only_while_it_is_desired(monkeypatch):
+    monkeypatch.setattr(limits, "PODS_MAX", 3)
+    text = with_script(
+        f"{WEB} --replicas=3",
+        "run 5s",
+        "kubectl scale deployment web --replicas=0",
+        "kubectl scale deployment web --replicas=3",
+        "kubectl autoscale deployment web --min=3 --max=4",
+        "run 5s",
+        "kubectl delete deployment,hpa web",
+        "kubectl create job batch --image=busybox:1.36 -- true",
+        patch("job batch", parallelism=5000),
+        "run 30s",
+        f"{WEB} --replicas=3",
+    )
+    assert setup.set_up(parse_description(text), START)
 
 
 def test_the_form_keeps_a_refused_text_as_text(client):
