@@ -1,5 +1,6 @@
 // Looking back: which moment the picture shows, how it gets there, and how the address says so. A moment is named in seconds on the
 // page's clock, as in every link to one (core/web/dashboard/time_links.py).
+import { checkOf } from './links/check.js';
 import { Replay } from './replay.js';
 import { SERVER_ERROR } from './server-error.js';
 
@@ -14,11 +15,16 @@ export function momentIn(search) {
   return text && Number.isFinite(Number(text)) ? Math.max(0, Number(text)) : null;
 }
 
-/** What can be sent to somebody. */
-export const linkTo = (at) => addressOf(at).href;
+/** Returns the link that you copy. Its check covers the path and the time, and comes first, so that a cut leaves it. */
+export function linkTo(at) {
+  const url = addressOf(at);
+  url.search = `check=${checkOf(url.pathname + named(at))}&${url.searchParams}`;
+  return url.href;
+}
 
 function addressOf(at) {
   const url = new URL(location.href);
+  url.searchParams.delete('check');
   if (at === null) url.searchParams.delete('at');
   else url.searchParams.set('at', named(at));
   return url;

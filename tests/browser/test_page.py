@@ -151,7 +151,7 @@ def test_the_address_bar_works_in_another_browser_and_a_reload_resumes(tab, host
     expect(tab.frame.locator("#tries li")).to_have_count(1, timeout=START_MS)
     tab.frame.locator('body[data-link="live"]').wait_for()
     tab.write_note()
-    expect(tab.page).to_have_url(f"{host.url}#start=welcome")
+    expect(tab.page).to_have_url(f"{host.url}#check=d772&start=welcome")
     tab.page.reload()
     tab.expect_note()
 

@@ -3,9 +3,11 @@
 from urllib.parse import quote, urljoin
 
 from django.conf import settings
-from django.http import HttpRequest
+from django.http import Http404, HttpRequest
 from django.urls import get_script_prefix, reverse
+from django.utils.encoding import escape_uri_path
 
+from core.lib.language import tr
 from core.models import Cluster
 from core.web.common import hooks
 from core.web.common.access.rights import Permission
@@ -28,16 +30,26 @@ def link_address(request: HttpRequest, fragment: str) -> str:
 
 
 def with_check(fragment: str) -> str:
-    """Add a check to a fragment with a seed or a scene, as `static/js/links/fragment.js` computes it.
+    """Add a check to a fragment with a name, which can also be valid with a part of that name or another number.
 
-    Such a fragment is also valid with another number, or with none. The check comes first, so that a cut leaves it.
+    The check comes first, so that a cut leaves it. A cluster's description has zlib's checksum instead.
     """
-    if "&" not in fragment:
-        return fragment
+    return fragment if fragment.startswith("cluster=") else f"check={_check_of(fragment)}&{fragment}"
+
+
+def refuse_damaged_time_link(request: HttpRequest) -> None:
+    """Raise Http404 if the address has a check that does not match its path and time (`static/js/past.js`)."""
+    check = request.GET.get("check")
+    if check is not None and check != _check_of(escape_uri_path(request.path) + request.GET.get("at", "")):
+        raise Http404(tr("This link is incomplete or malformed. Check that you copied all of it."))
+
+
+def _check_of(text: str) -> str:
+    """`static/js/links/check.js` computes the same."""
     check = 0
-    for char in fragment:
+    for char in text:
         check = (check * 256 + ord(char)) % CHECK_MODULUS
-    return f"check={check:x}&{fragment}"
+    return f"{check:x}"
 
 
 def variant_fragment(name: str, seed: int) -> str:

@@ -1,6 +1,7 @@
 // @ts-check
 // Reads the fragment of a link, and returns the request that opens it. docs/reference/links.md has the format.
 import { tr } from '../language.js';
+import { checkOf } from './check.js';
 
 /**
  * @typedef {object} Link
@@ -16,9 +17,8 @@ const MANIFESTS_KIB = 32;
 const DATA_KIB = 32; // this and the next limit are also in core/teaching/links/fragments.py
 const TEXT_KIB = 256;
 const SLICE_BYTES = 256; // deflate expands by at most about 1,000 times, so a slice cannot exhaust the memory
-const CHECK_MODULUS = 65521; // also in core/web/dashboard/portable_links.py
 const CHECK = /^check=[^&]*&/;
-const NUMBERED = /^(?:drill=[^&]*&seed|demo=[^&]*&scene)=\d+/;
+const NAMED = /^(?:lab|drill|demo|start)=[^&]*(?:&(?:seed|scene)=\d+)?/;
 const NAME = /^[\w-]+$/;
 const NUMBER = /^\d{1,18}$/;
 const NUMBER_FIELDS = { drill: 'seed', demo: 'scene' };
@@ -61,12 +61,10 @@ export async function parseFragment(fragment) {
   return { kind, name: value, path: '/link/exercise', form: { kind, name: value, ...number, ...view } };
 }
 
-/** @type {(fragment: string) => string} Puts a check before a fragment that has a seed or a scene. */
+/** @type {(fragment: string) => string} Puts a check before a fragment that has a name. It omits the view. */
 export function withCheck(fragment) {
-  const checked = fragment.match(NUMBERED)?.[0];
-  if (!checked) return fragment;
-  const check = [...checked].reduce((sum, char) => (sum * 256 + char.charCodeAt(0)) % CHECK_MODULUS, 0);
-  return `check=${check.toString(16)}&${fragment}`;
+  const checked = fragment.match(NAMED)?.[0];
+  return checked ? `check=${checkOf(checked)}&${fragment}` : fragment;
 }
 
 /** @type {(path: string) => Link} A path such as `/../app/` leaves one root and names it again, so this tries two. */

@@ -14,6 +14,7 @@ from core.web.common.access.rights import LOOKS_ON
 from core.web.dashboard import socket_guard as sockets
 from core.web.dashboard.inspect.panel_access import NOT_FOR_ALL
 from core.web.dashboard.inspect.registry import PANELS
+from core.web.dashboard.portable_links import with_check
 from core.web.dashboard.routing import websocket_application
 from tests.support.builders import make_pod
 from tests.support.teaching.classroom.people import address_of
@@ -76,6 +77,19 @@ def test_key_leaves_the_address_at_once_and_opens_this_door_alone(world: World) 
     assert page.status_code == 200
     assert page.headers["Referrer-Policy"] == "same-origin"
     assert cookie.value not in page.content.decode()
+
+
+def test_a_link_that_is_cut_or_altered_is_refused_with_its_cause(world: World) -> None:
+    address = address_of(world.cluster)
+    cuts = [address[:length] for length in (address.index("?"), -10, -1)]
+    for damaged in (*cuts, f"{address[:-1]}~", address.replace("/shared/", "/shared/x")):
+        assert "The link was revoked, or it is incomplete" in Client().get(damaged).text, damaged
+
+
+def test_a_viewer_opens_a_copied_link_to_a_time(world: World, viewer: Client) -> None:
+    check = with_check(f"{below(world)}3.00").partition("&")[0]
+    assert viewer.get(below(world, f"?{check}&at=3.00")).status_code == 200
+    assert "incomplete or malformed" in viewer.get(below(world, f"?{check}&at=3")).text
 
 
 def test_every_address_on_the_page_stays_below_the_link(world: World, viewer: Client) -> None:

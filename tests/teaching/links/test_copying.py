@@ -280,5 +280,5 @@ def test_assigned_work_and_hidden_causes_get_no_link(client, kind):
 def test_an_installation_without_a_site_links_to_itself_and_offers_no_embed(client):
     LabRun.objects.create(cluster=paused_world().cluster, lab="basics-pods")
     page = client.get("/clusters/test/exercise-link").text
-    assert 'value="http://testserver/link/#lab=basics-pods"' in page
+    assert 'value="http://testserver/link/#check=76e2&amp;lab=basics-pods"' in page
     assert "Copy embed code" not in page

@@ -68,6 +68,25 @@ def test_the_link_to_a_variant_leads_to_the_site_and_opens_that_variant(client, 
     assert sorted(Cluster.objects.values_list("seed", flat=True)) == [7, 8494]
 
 
+def test_without_a_site_the_link_to_a_variant_has_the_same_check(client):
+    page = open_exercise(client, kind="drill", name=DRILL, seed=8494)
+    assert f'href="http://testserver/link/#check=1c7&amp;drill={DRILL}&amp;seed=8494"' in client.get(page).text
+
+
+@pytest.mark.parametrize(
+    ("kind", "name", "message"),
+    [
+        ("lab", "basics-po", "no exercise or demo named “basics-po”"),
+        ("demo", "electio", "no exercise or demo named “electio”"),
+        ("start", "sho", "unknown starting point 'sho'"),
+    ],
+)
+def test_a_link_without_a_check_that_names_nothing_is_refused_with_that_name(client, kind, name, message):
+    assert open_exercise(client, kind=kind, name=name) == "/"
+    assert message in unescape(client.get("/").text)
+    assert not Cluster.objects.exists()
+
+
 def test_the_link_to_a_task_asks_before_it_overwrites_your_files(client, monkeypatch):
     def provide(data):
         monkeypatch.setattr(DrillLab, "files_for_learner", lambda *_: {"/web.yaml": Inode(FILE, data)})

@@ -7,7 +7,6 @@ from django import template
 from django.conf import settings
 from django.http import HttpRequest
 from django.templatetags.static import static
-from django.urls import reverse
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
 
@@ -26,11 +25,9 @@ register.simple_tag(portable_links.site_address)
 
 
 @register.simple_tag
-def variant_address(name: str, seed: int) -> str:
-    """Return the link to one variant of a drill: on the site if there is one, and otherwise to its start page."""
-    if site := portable_links.site_address():
-        return f"{site}#{portable_links.with_check(portable_links.variant_fragment(name, seed))}"
-    return reverse("begin-drill", args=[name], query={"seed": seed})
+def variant_address(request: HttpRequest, name: str, seed: int) -> str:
+    """Return the link to one variant of a drill."""
+    return portable_links.link_address(request, portable_links.variant_fragment(name, seed))
 
 
 @register.simple_tag

@@ -29,6 +29,7 @@ from core.web.dashboard.feed.snapshot import snapshot as picture_of
 from core.web.dashboard.feed.snapshot import snapshot_then
 from core.web.dashboard.feed.timeline import timeline as timeline_of
 from core.web.dashboard.inspect.panel_access import filter_for
+from core.web.dashboard.portable_links import refuse_damaged_time_link
 from core.web.dashboard.time_links import number_in, seconds_on_clock, time_asked
 
 
@@ -45,7 +46,8 @@ def dashboard(request: HttpRequest, name: str) -> HttpResponse:
 
 
 def context_of(request: HttpRequest, cluster: Cluster) -> dict[str, Any]:
-    """Return the context of the dashboard's template, and mark the cluster as watched."""
+    """Return the context of the dashboard's template, and mark the cluster as watched. Raises Http404."""
+    refuse_damaged_time_link(request)
     mark_watched(cluster)
     visitor = visitor_of(request)
     may_work = Permission.WORK in visitor.rights(cluster.name)

@@ -64,19 +64,24 @@ test('a link with one altered character never opens another text', async () => {
   }
 });
 
-test('a link to a variant or a scene is refused if it is cut anywhere, or if its number is altered', async () => {
-  for (const fragment of ['drill=service-unreachable&seed=8494', 'demo=node-autoscaling&scene=14']) {
+test('a link with a name is refused if it is cut or altered anywhere', async () => {
+  const numbered = ['drill=service-unreachable&seed=8494', 'demo=node-autoscaling&scene=14'];
+  for (const fragment of [...numbered, 'lab=my-lab-2', 'start=node-pool', 'drill=dns', 'demo=node-autoscaling']) {
     const link = withCheck(fragment);
     assert.deepEqual(await parseFragment(`${link}&view=text`), await parseFragment(`${fragment}&view=text`));
     for (let length = 1; length < link.length; length += 1) await errorOf(link.slice(0, length));
-    await errorOf(link.replace(/4$/, '5'));
+    for (let index = 0; index < link.length; index += 1) {
+      const other = link[index] === '5' ? '6' : '5';
+      await errorOf(`${link.slice(0, index)}${other}${link.slice(index + 1)}`);
+    }
   }
 });
 
-test('the address bar gets the check that the server writes, and only with a number', () => {
+test('the address bar gets the check that the server writes', () => {
   const variant = 'drill=service-unreachable&seed=8494&view=text';
   assert.equal(withCheck(variant), `check=1c7&${variant}`);
-  assert.equal(withCheck('lab=basics-pods&view=text'), 'lab=basics-pods&view=text');
+  assert.equal(withCheck('lab=basics-pods&view=text'), 'check=76e2&lab=basics-pods&view=text');
+  assert.equal(withCheck('cluster=1.abc'), 'cluster=1.abc');
 });
 
 test('a newer link keeps its text', async () => {

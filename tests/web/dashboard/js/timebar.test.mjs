@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { width as widthOf } from '../../../../static/js/draw/letters.js';
-import { momentIn, named } from '../../../../static/js/past.js';
+import { linkTo, momentIn, named } from '../../../../static/js/past.js';
 import { Replay } from '../../../../static/js/replay.js';
 import { ends, placeMarks, ticks } from '../../../../static/js/timebar.js';
 import { begin, extend, markOf, nextMark, presentOf } from '../../../../static/js/timeline.js';
@@ -116,4 +116,11 @@ test('a replay tells each batch at its time, and waits for what has not come', a
   assert.deepEqual([replay.time, heard], [112, [101, 104, 109, 112]]);
   replay.stop();
   assert.equal(replay.isOn, false);
+});
+
+test('a link to a time starts with the check that the server expects, in place of an earlier one', (context) => {
+  globalThis.location = new URL('https://example.edu/clusters/lab-2/?level=traffic&check=1&at=3.00#pod/default/web');
+  context.after(() => delete globalThis.location);
+  const expected = 'https://example.edu/clusters/lab-2/?check=39c2&level=traffic&at=221.48#pod/default/web';
+  assert.equal(linkTo(221.48), expected);
 });
