@@ -44,7 +44,7 @@ KINDS = {
     "grading": Kind(_EXERCISE, 0, _WARM_EXERCISES),
     "set-up": Kind(_EXERCISE, 1, _WARM_EXERCISES),
     "check": Kind(_EXERCISE, 2, _WARM_EXERCISES),
-    "link": Kind(_EXERCISE, 2, _WARM_EXERCISES, can_refuse=True),
+    "link": Kind(_EXERCISE, 2, "core.teaching.links.trial.warm_up", can_refuse=True),
     "prediction": Kind("core.analysis.incidents.predictions.forecast.predict", 2, _WARM_SCHEMAS, can_refuse=True),
     "cause-test": Kind("core.analysis.incidents.undo.try_undo", 2, _WARM_SCHEMAS, can_refuse=True),
     "fix": Kind(_FIX, 2, _WARM_SCHEMAS, PROOFS_CPU_MAX, can_refuse=True, is_awaited=True),

@@ -25,6 +25,7 @@ from core.teaching.links.draft import Draft, draft_of
 from core.teaching.links.original import Original, StoppedCluster
 from core.teaching.links.setup import WORK_MAX, before_script
 from core.teaching.links.user_objects import UserObjects
+from core.teaching.scripts import jobs
 from core.teaching.scripts.actions import ActionContext
 from core.teaching.scripts.virtual_cluster import START, ScriptFailed, VirtualCluster
 
@@ -51,6 +52,11 @@ class Copy:
     missing: list[str]
     added: list[str]
     differences: list[str]
+
+
+def warm_up() -> None:
+    """In the job server. Its children also inherit this module's imports, which include all of Why?."""
+    jobs.warm_up()
 
 
 def copy_of(original: Original, view: str = "", values: Collection[Value] = ()) -> Copy:

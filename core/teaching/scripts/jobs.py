@@ -4,6 +4,7 @@ import logging
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
+from functools import cache
 from typing import Any, NamedTuple
 
 from django.utils.module_loading import import_string
@@ -71,6 +72,7 @@ def prepare() -> None:
     client.prepare("set-up")
 
 
+@cache
 def warm_up() -> None:
     """In the job server: run the warm-up of each kind of exercise."""
     for path in paths_of("warm_up").values():
