@@ -12,6 +12,7 @@ from core.kubernetes.runtime.records import FileEdit
 from core.linux.kernel.encoding import to_text
 from core.linux.kernel.inodes import FILE
 from core.models import Component
+from core.simulator.engine.nodes.disks import load_disk
 from core.teaching.links.timeline import Step
 from core.teaching.scripts.virtual_cluster import VirtualCluster
 
@@ -28,7 +29,7 @@ def net_edits(cluster: VirtualCluster) -> Iterator[tuple[str, FileEdit]]:
     """Yield each node with each of its changed files, from the first recorded version to the current one."""
     for node in sorted(cluster.cluster.components.filter(kind="node").values_list("node", flat=True)):
         by_path: dict[str, FileEdit] = {}
-        for edit in edits_on(cluster.host.disks[node]).files:
+        for edit in edits_on(load_disk(cluster.cluster.pk, node)).files:
             first = by_path.get(edit.path, edit)
             has_content = first.has_content and edit.has_content
             by_path[edit.path] = replace(edit, before=first.before, has_content=has_content)
