@@ -5,6 +5,7 @@
     result                          how the runs of a kind of exercise count
     setup_runner                    runs the set-up of a step
     step_position                   whether the cluster is past a visited step, or back before it
+    task_start                      where the history starts for a task that was opened out of order
     points, written_answers         what a run has earned, and the answers that an instructor grades
     waivers                         the points of a step that an upgrade has made impossible
     progress, attempts, first_try   a visitor's progress in every kind of exercise

@@ -38,7 +38,7 @@ from core.teaching.expressions.cel_context import CelContext, Mark, mark
 from core.teaching.expressions.compiling import BadExpression
 from core.teaching.expressions.inputs import CommandInput, Inputs
 from core.teaching.expressions.last_command import last_command
-from core.teaching.runs import setup_runner
+from core.teaching.runs import setup_runner, task_start
 from core.teaching.runs.policy import CLOSED, Policy, policy_of_cluster
 from core.teaching.runs.record_store import is_blocked, store_changes, store_restore, with_work
 from core.teaching.runs.records import Fact, Record, has_passed, record_of
@@ -199,6 +199,8 @@ class LabSession:
             self._keep(self.step, replace(record, passed=self.cluster_view.now, judged=self.here(), sent=context.sent))
             self.lock_predictions()
         elif verdict.standing == StepStatus.PASSED and not record.has_work() and not command_goals(self.step):
+            if isinstance(self.step, ActStep):  # a restore has removed its pass, and later tasks start at the new one
+                record = replace(record, judged=self.here(), sent=context.sent)
             self._keep(self.step, self.with_work(record))
         self._veil()
         return verdict
@@ -337,7 +339,7 @@ class LabSession:
         self.run.refresh_from_db(fields=["steps"])
         for step in self.lab.steps[self.run.step + 1 :]:
             if later := self.record(step):
-                self._keep(step, replace(later, judged=None, setup=None))
+                self._keep(step, replace(later, judged=None, setup=None, is_attempted=False))
         self.refresh()
         self.reopen()
 
@@ -466,18 +468,22 @@ class LabSession:
             self.run.save(update_fields=["fog"])
 
     def _move(self, place: int) -> None:
-        if self._own().preparation:
-            self._keep(self.step, replace(self._own(), preparation={}))
+        left = task_start.after_leaving(self.run, self.step, replace(self._own(), preparation={}))
+        if left != self._own():
+            self._keep(self.step, left)
         self.run.step, self.run.moved = place, WallClock().wall()
         self.run.save(update_fields=["step", "moved"])
-        if (record := self.record(self.step)) and record.setup_error:
-            self._keep(self.step, replace(record, setup_error=""))
+        visited = self.record(self.step)
+        if visited and visited.setup_error:
+            self._keep(self.step, replace(visited, setup_error=""))
         self.refresh()
         self._begin()
         self._begin_undone_task()
         record = self._own()
         if record.is_ahead and record.passed is None and not record.is_supplied and not self._lacks_previous_task():
             self._open(replace(record, began=mark(self.cluster_view), is_ahead=False))
+        if visited and isinstance(self.step, ActStep):
+            self._keep(self.step, task_start.after_returning(self.run, self.lab, self._own(), mark(self.cluster_view)))
 
     def _begin_undone_task(self) -> None:
         """Begin a task again whose start a restore has undone, so that no older work meets its goals. Its points stay."""

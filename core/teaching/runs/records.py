@@ -55,6 +55,8 @@ class Record:
     is_replayed   a preparation has replaced the history of its pass
     is_in_place   the last preparation did the task in the student's own cluster, and not in the solution's
     is_ahead      a preparation has taken the cluster back to an earlier step
+    revisited     of a task: the position at which the student last returned to it
+    is_attempted  of a task: the student changed the cluster while it was the current step, and left before a pass
     work_changes  the ID of the newest checkpoint each time that the cluster gained or lost the step's work
     preparation   the unfinished request to prepare the step; `preparation_error` says why the last one failed
     prepared      the journal position of the step's last preparation, or 0
@@ -104,6 +106,8 @@ class Record:
     is_replayed: bool = False
     is_in_place: bool = False
     is_ahead: bool = False
+    revisited: Mark | None = None
+    is_attempted: bool = False
     work_changes: list[int] = field(default_factory=list)
     preparation: dict[str, Any] = field(default_factory=dict)
     preparation_error: str = ""
@@ -124,8 +128,12 @@ class Record:
 
 def record_of(kept: dict[str, Any]) -> Record:
     """From the row of a run."""
-    truth, judged = kept["truth"], kept.get("judged")
-    marks = {"began": Mark(**kept["began"]), "judged": judged and Mark(**judged)}
+    truth, judged, revisited = kept["truth"], kept.get("judged"), kept.get("revisited")
+    marks = {
+        "began": Mark(**kept["began"]),
+        "judged": judged and Mark(**judged),
+        "revisited": revisited and Mark(**revisited),
+    }
     return Record(**{**kept, **marks, "truth": truth and Truth(**truth)})
 
 

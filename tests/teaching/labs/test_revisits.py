@@ -4,6 +4,7 @@ import io
 from random import Random
 
 import pytest
+from django.urls import reverse
 
 from core.teaching.authoring.solutions.proofs import read_solution
 from core.teaching.exercise_format.loading.loader import read_lab
@@ -11,14 +12,31 @@ from core.teaching.runs.grading import grade
 from core.teaching.topics.topics import INTRODUCTION
 from tests.support.soak import cases
 from tests.support.teaching.labs.catalog import CATALOGUE
+from tests.support.teaching.labs.custom_lab import Learner, home, write_lab
 from tests.support.teaching.labs.revisits import MOVED_ON, RevisitingRun, ticks_in
 from tests.support.teaching.labs.virtual_learner import VirtualLearner
+
+__all__ = ["home"]
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
 WALKED = (INTRODUCTION, "basics-pods", "basics-namespaces")
 OTHER_CLUSTER = "This is the solution’s cluster"
 IDENTITY = "kubectl get pod web -o jsonpath='{.metadata.uid} {.spec.nodeName} {.status.podIP}'"
+TWO_TASKS = """---
+kind: act
+title: Scheduler
+wants: [{that: "parts.scheduler == 'stopped'", say: The scheduler is down.}]
+---
+---
+kind: act
+title: Another
+wants:
+  - {that: "journal.exists(e, e.kind == 'fault' && e.verb == 'kill')", say: You have killed a component.}
+  - {that: "journal.exists(e, e.kind == 'fault' && e.verb == 'pause')", say: You have paused a component.}
+---
+"""
+KILLED = "You have killed a component."
 
 
 @pytest.fixture
@@ -33,6 +51,17 @@ def begin(client, monkeypatch):
     yield begin
     for run in runs:
         run.learner.terminal.close()
+
+
+@pytest.fixture
+def two_tasks(client, home):
+    write_lab(home, TWO_TASKS)
+    return Learner(client)
+
+
+def kill_scheduler(learner):
+    learner.fault("kill", "scheduler")
+    assert ticks_in(learner.column()) == ["The scheduler is down."]
 
 
 def advance_to(run, step_id):
@@ -70,6 +99,54 @@ def test_work_in_a_redone_step_meets_no_goal_of_the_next(begin, way):
     assert ticks_in(learner.column) == []
     assert "The container is running" not in learner.column
     assert graded_points(run) == points
+
+
+@pytest.mark.parametrize("before", ["skip", "start over", "checkpoint", "two visits", "undone attempt"])
+def test_work_that_passes_an_earlier_task_meets_no_goal_of_an_opened_one(two_tasks, client, before):
+    learner = two_tasks
+    if before in ("start over", "checkpoint"):
+        kill_scheduler(learner)
+    if before == "start over":
+        learner.do("over")
+    if before == "checkpoint":
+        client.post(reverse("do-reset", args=[learner.name]), {"to": learner.run.steps["Scheduler"]["kept"]})
+    learner.do("on")
+    if before == "undone attempt":
+        learner.fault("pause", "controller-manager")
+    learner.do("to", 0)
+    if before == "undone attempt":
+        learner.do("over")
+    if before == "two visits":
+        learner.fault("kill", "controller-manager")
+        learner.do("on")
+        learner.do("to", 0)
+    kill_scheduler(learner)
+    assert ticks_in(learner.do("on")) == []
+    learner.fault("kill", "kubelet/worker-1")
+    learner.fault("pause", "apiserver")
+    learner.column()
+    assert [row.points for row in grade(io.BytesIO(learner.submission())).rows] == [1, 1]
+
+
+def test_task_keeps_the_work_from_before_a_return_to_an_earlier_one(two_tasks):
+    learner = two_tasks
+    learner.do("on")
+    learner.fault("kill", "controller-manager")
+    learner.do("to", 0)
+    kill_scheduler(learner)
+    assert ticks_in(learner.do("on")) == [KILLED]
+
+
+@pytest.mark.parametrize("is_passed", [False, True])
+def test_task_counts_the_work_that_an_earlier_one_did_not_need(two_tasks, is_passed):
+    learner = two_tasks
+    learner.do("on")
+    learner.do("to", 0)
+    if is_passed:
+        kill_scheduler(learner)
+    learner.fault("kill", "controller-manager")
+    learner.column()
+    assert ticks_in(learner.do("on")) == [KILLED]
 
 
 def test_earlier_step_says_that_the_cluster_has_moved_on_or_gone_back(begin):

@@ -7,6 +7,8 @@ from core.teaching.exercise_format.steps.act import has_file_goal
 from tests.support.teaching.labs.detours import DetourRun
 
 MOVED_ON = "has changed since this step"
+WENT_BACK = "has returned to an earlier step"
+CHANGED_LATER = "A later step has changed your cluster"
 
 
 def ticks_in(column: str) -> list[str]:
@@ -18,9 +20,10 @@ class RevisitingRun(DetourRun):
     """`done` is the number of steps whose work the cluster has. It follows from the moves, and not from the records."""
 
     done = 0
+    early_setup = 0  # the place of a set-up that a look ahead has run, until a restore removes it
 
     def walk(self, rounds: int) -> None:
-        """In each round, go some steps forward and some back, and then mostly start over."""
+        """In each round, go some steps forward and some back, and then mostly start over and look ahead."""
         for _ in range(rounds):
             for _ in range(self.random.randint(4, 7)):
                 self.advance(is_supplied=self.random.random() < 0.25)
@@ -29,8 +32,19 @@ class RevisitingRun(DetourRun):
             offered = [action for action in ("over", "prepare") if self.learner.offers(action)]
             if offered and self.random.random() < 0.8:
                 self.do(self.random.choice(offered))
+                if self.random.random() < 0.5:
+                    self.look_ahead()
         for _ in range(4):
             self.advance()
+
+    def look_ahead(self) -> None:
+        """Open the next task that was visited, and return. The current step is then redone after that task began."""
+        here, visited = self.place, self.learner.run.steps
+        tasks = [place for place, step in enumerate(self.steps) if isinstance(step, ActStep) and step.id in visited]
+        if later := [place for place in tasks if place > here]:
+            self.early_setup = later[0] if self.steps[later[0]].setup else 0
+            self.do("to", later[0])
+            self.do("to", here)
 
     def advance(self, *, is_supplied: bool = False) -> None:
         """Complete the current step unless the cluster has it, and continue."""
@@ -50,6 +64,7 @@ class RevisitingRun(DetourRun):
     def do(self, action, answer=""):
         if action in ("over", "prepare", "supply"):
             self.done = self.place + (action == "supply")
+            self.early_setup = 0
         super().do(action, answer)
         self.compare_page()
 
@@ -64,5 +79,10 @@ class RevisitingRun(DetourRun):
         if has_later_work:
             assert MOVED_ON in column, "no notice that the cluster has moved on"
             assert self.learner.offers("on"), "a step that is done has no way on"
-        if self.place >= self.done and self.place not in self.account.supplied:
+        if any(isinstance(step, ActStep) for step in self.steps[self.done : self.place]):
+            assert WENT_BACK in column, "no notice that the cluster lacks an earlier task"
+        elif self.place < self.early_setup:
+            notices = (MOVED_ON, CHANGED_LATER, WENT_BACK)
+            assert any(notice in column for notice in notices), "no notice that a later set-up has run"
+        elif self.place >= self.done and self.place not in self.account.supplied:
             assert 'id="revisit-notice"' not in column, "a notice in the step that the cluster is at"
