@@ -6,6 +6,7 @@ from typing import Any, NamedTuple
 from core.models import LabRun
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.exercise_format.steps import Diagnose, Predict, Step, Write
+from core.teaching.exercise_format.steps.order import Arrange
 from core.teaching.runs.records import has_passed
 
 
@@ -44,7 +45,14 @@ def was_correct(step: Step, record: Mapping[str, Any]) -> bool:
     given = record.get("given")
     if isinstance(step, Predict):  # it gives no feedback until it is locked, so changing it is not a second try
         return given is not None and step.question.answer.is_met(given, record["truth"]["value"])
-    if not has_passed(record) or record.get("draw"):
+    if not has_passed(record):
+        return False
+    has_answer_key = isinstance(step, Arrange | Write) and _has_known_answer(step, record)
+    if has_answer_key and record.get("first") is not None:  # a regrade can change the key
+        return step.accepts(record["first"])
+    if record.get("was_first_correct") is not None:
+        return bool(record["was_first_correct"])
+    if record.get("draw"):
         return False
     if record.get("tries", 0) <= 1:
         return True

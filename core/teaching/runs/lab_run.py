@@ -39,6 +39,7 @@ from core.teaching.expressions.compiling import BadExpression
 from core.teaching.expressions.inputs import CommandInput, Inputs
 from core.teaching.expressions.last_command import last_command
 from core.teaching.runs import setup_runner, task_start
+from core.teaching.runs.first_try import was_correct
 from core.teaching.runs.policy import CLOSED, Policy, policy_of_cluster
 from core.teaching.runs.record_store import is_blocked, store_changes, store_restore, with_work
 from core.teaching.runs.records import Fact, Record, has_passed, record_of
@@ -55,7 +56,7 @@ ANSWERS_MAX = 20  # that a step keeps for a regrade
 LASTING_FIELDS = (  # of a record, which *Start over* keeps
     *("tries", "hints", "kept", "first", "setup", "earlier_setups", "gains", "answers", "is_waived"),
     *("is_supplied", "was_supplied", "revealed", "prepared", "supplied_files", "backups", "work_changes", "old_files"),
-    "is_in_place",
+    *("is_in_place", "was_first_correct"),
 )
 
 GONE = marked("the checkpoint for this step no longer exists; start the lab again")
@@ -354,6 +355,8 @@ class LabSession:
         self.run.cluster.checkpoints.filter(pk=record.check.get("checkpoint", 0)).delete()
         lasting = {name: getattr(record, name) for name in LASTING_FIELDS}
         fresh = Record(mark(self.cluster_view), has_earlier_pass=has_passed(asdict(record)), **lasting)
+        if record.passed is not None and record.tries and not isinstance(self.step, Predict):
+            fresh = replace(fresh, was_first_correct=was_correct(self.step, asdict(record)))
         if isinstance(self.step, Write):
             fresh = replace(fresh, given=record.given, answered=record.answered, awarded=record.awarded)
         if is_locked:  # by the class's poll: this run has yet to show the answer

@@ -40,6 +40,7 @@ class Record:
     files    of a ticket: what the set-up puts into the home directory `home`; of a repair: that directory after an exam,
              or for a queued check
     has_earlier_pass  the step was passed before the student started over
+    was_first_correct  whether the first answer was correct; None until *Start over* clears the pass that shows it
     is_waived         an upgrade has made the step impossible, so it counts as passed earlier
     passing_answer    the answer that passed, if the student has changed it since
     answered the wall-clock time of the last written answer or check, or of the start of the first passing experiment
@@ -80,6 +81,7 @@ class Record:
     offered: list[str] = field(default_factory=list)
     verdict: list[str] = field(default_factory=list)
     has_earlier_pass: bool = False
+    was_first_correct: bool | None = None
     passing_answer: Any = None
     answered: float = 0.0
     awarded: float | None = None

@@ -14,6 +14,8 @@ __all__ = ["folder", "home"]
 pytestmark = pytest.mark.django_db(transaction=True)
 
 ORDER = "---\nkind: order\ntitle: Sort\nask: Which?\norder: {a: One, b: Two}\nbefore: [a < b]\n---\n"
+OBSERVE = "---\nkind: observe\ntitle: Count\nask: How many?\nnumber: {unit: Pods}\ntruth: objects.pods.size()\n---\n"
+ANSWERS = {ORDER: {"right": "ab", "wrong": "ba"}, OBSERVE: {"right": "0", "wrong": "7"}}
 
 
 def rows_of(work, file):
@@ -52,15 +54,30 @@ def test_the_results_judge_the_first_and_the_last_answer(home, given, right, fir
     assert (row["tries"], row["right"], row["first_right"]) == (str(len(given)), right, first_right)
 
 
-def test_a_correct_first_answer_stays_correct_after_start_over(home):
-    write_lab(home, ORDER)
+@pytest.mark.parametrize("lesson", [ORDER, OBSERVE], ids=["order", "observe"])
+@pytest.mark.parametrize(
+    ("moves", "right", "first_right"),
+    [
+        ("right over right", "True", "True"),
+        ("right over wrong", "False", "True"),
+        ("right over wrong over wrong", "False", "True"),
+        ("right right over", "", "True"),
+        ("wrong over", "", "False"),
+        ("wrong right over right", "True", "False"),
+    ],
+)
+def test_start_over_does_not_change_the_verdict_on_the_first_answer(home, lesson, moves, right, first_right):
+    write_lab(home, lesson)
     work = Assigned()
     work.open()
-    work.do("answer", *"ab")
-    work.do("over")
-    work.do("answer", *"ab")
+    for move in moves.split():
+        if move == "over":
+            work.do("over")
+        else:
+            work.do("answer", *ANSWERS[lesson][move])
     (row,) = rows_of(work, "results.csv")
-    assert (row["tries"], row["right"], row["first_right"]) == ("2", "True", "True")
+    assert (row["right"], row["first_right"]) == (right, first_right)
+    assert row["first"]
 
 
 def test_the_results_judge_both_guesses_of_a_changed_prediction():

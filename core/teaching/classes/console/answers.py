@@ -143,16 +143,16 @@ def _answer_fields(step: Step, record: dict[str, Any], say: Say) -> dict[str, An
     question: Question | None = getattr(step, "question", None)
     given, truth = record["given"], record.get("truth")
     tell: Callable[[Any], str] = partial(question.answer.tell, say=say) if question else str
-    is_judged = question is not None and given is not None
+    first = _first(record)  # *Start over* clears only the last answer
     return {
-        "first": None if given is None else tell(_first(record)),
+        "first": None if first is None else tell(first),
         "answer": None if given is None else tell(given),
         "truth": tell(truth["value"]) if truth else None,
-        "right": _is_last_right(step, record) if is_judged else None,
+        "right": _is_last_right(step, record) if question and given is not None else None,
         "tries": record["tries"],
         "hints": record["hints"],
         "passed": has_passed(record),
-        "first_right": _is_first_right(step, record) if is_judged else None,
+        "first_right": _is_first_right(step, record) if question and first is not None else None,
     }
 
 
