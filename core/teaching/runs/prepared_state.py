@@ -51,6 +51,8 @@ def apply_state(session: LabSession, prepared: PreparedState) -> None:
         record = replace(
             record, is_ahead=place > run.step, setup=here.seq if step.setup and place <= run.step else None
         )
+        if played and prepared.files is not None:
+            record = replace(record, replayed_at=here.seq)
         if played:
             is_revealed = place == run.step or isinstance(step, Diagnose)  # the history shows the fault
             record = _completed(step, record, played, prepared.answers[place] if is_revealed else None)

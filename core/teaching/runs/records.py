@@ -54,6 +54,7 @@ class Record:
     was_supplied  it has ever been supplied
     revealed      the answer that the lab has shown
     is_replayed   a preparation has replaced the history of its pass
+    replayed_at   the journal position of the preparation whose replay has set `began`, or 0
     is_in_place   the last preparation did the task in the student's own cluster, and not in the solution's
     is_ahead      a preparation has taken the cluster back to an earlier step
     revisited     of a task: the position at which the student last returned to it
@@ -106,6 +107,7 @@ class Record:
     was_supplied: bool = False
     revealed: Any = None
     is_replayed: bool = False
+    replayed_at: int = 0
     is_in_place: bool = False
     is_ahead: bool = False
     revisited: Mark | None = None

@@ -47,6 +47,7 @@ def _is_gone(run: LabRun, record: Record) -> bool:
     """Whether the history lacks the step's start. A restore leaves a gap in the journal."""
     if record.is_ahead:
         return True
+    start = max(record.began.seq, record.replayed_at)  # a replay reuses the numbers of the student's own history
     entries = JournalEntry.objects.filter(cluster_id=run.cluster_id)
-    resets = entries.filter(seq__gt=record.began.seq, kind=Continued.kind, data__how="reset")
-    return resets.exists() and not entries.filter(seq=record.began.seq).exists()
+    resets = entries.filter(seq__gt=start, kind=Continued.kind, data__how="reset")
+    return resets.exists() and not entries.filter(seq=start).exists()

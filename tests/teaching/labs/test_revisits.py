@@ -165,6 +165,16 @@ def test_earlier_step_says_that_the_cluster_has_moved_on_or_gone_back(begin):
     assert "has returned to an earlier step, so the diagram" in learner.column
 
 
+def test_start_over_undoes_the_start_of_a_step_that_the_solution_has_played(begin):
+    run = begin("basics-pods", 5)
+    advance_to(run, "port-forward")
+    run.skip()
+    run.do("to", 1)
+    run.do("over")
+    advance_to(run, "logs")
+    assert 'id="revisit-notice"' not in run.learner.column
+
+
 def test_supplied_task_keeps_the_learners_pod_unless_it_cannot(begin):
     run = begin("basics-pods")
     learner = run.learner
