@@ -96,6 +96,8 @@ def test_a_link_resumes_its_exercise_and_a_bad_link_creates_nothing(open_tab):
         assert tab.post("/link/manifests", text=text) == f"/link/#{cluster_fragment(text)}"
         assert b"Cannot open the link" in (page := tab.get("/link/"))
         assert b"<i>tea" not in page
+    tab.post("/link/cluster", text="script: '> kubectl create deployment web --image=nginx:1.27 --replicas=5000'")
+    assert b"a link can ask for at most 2000 Pods, not 5000" in tab.get("/link/")
     assert tab.post("/link/manifests", text="#" * 10_000_000) == 413
     assert tab.evaluate("saves.Cluster.objects.count()") == 0
     assert {tab.post("/link/exercise", name="basics-pods") for _ in range(2)} == {"/clusters/basics-pods/lab/"}
