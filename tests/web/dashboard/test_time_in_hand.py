@@ -177,6 +177,18 @@ def test_leader_is_killed_after_a_look_ahead_and_fact_stands_beside_prediction(p
 
 
 @pytest.mark.soak
+def test_the_copied_link_to_a_time_opens_unless_it_is_cut(page: Page) -> None:
+    expect(page.locator("#timeline .marks > span").first).to_be_visible()
+    page.get_by_role("slider", name="Time shown").press("ArrowLeft")
+    copy = page.locator("#was").get_by_role("button", name="Copy link")
+    expect(copy).to_have_attribute("data-copy", re.compile(r"\?check=\w+&at=[\d.]+$"))
+    link = copy.get_attribute("data-copy")
+    page.goto(link)
+    expect(page.locator("#was")).to_be_visible()
+    assert "This link is incomplete or malformed" in page.request.get(link[:-1]).text()
+
+
+@pytest.mark.soak
 def test_another_language_shows_the_same_moment_and_panel(page: Page) -> None:
     expect(page.locator("#timeline .marks > span").first).to_be_visible()
     with page.expect_request(re.compile(r"snapshot\.json\?at=")) as present:  # its response names the previous change
