@@ -10,11 +10,12 @@ from core.analysis.references.model import Path
 from core.kubernetes.scheduler.framework import REQUIRED
 from core.lib.apimachinery.podsecurity.labels import PREFIX as POD_SECURITY
 from core.lib.kube.objects import Obj
+from core.lib.kubeadm.config import REGISTRY
 from core.lib.language import tr
 from core.web.dashboard.application.model import Row
 
 TEXT_MAX, ITEMS_MAX, DEPTH_MAX, ID_MAX = 32, 8, 4, 18
-IMAGE_MAX = 40  # enough for an image of the control plane
+SYSTEM_IMAGE_MAX = 40  # enough for an image of the control plane
 HIDDEN = "•••"
 DIGEST_TAIL = re.compile(r"(?<=sha256:[0-9a-f]{12})[0-9a-f]{52}$")  # Docker also shows 12 digits
 IMAGES = "spec.template.spec.containers.*.image"
@@ -179,7 +180,8 @@ def field_row(path: Path, value: Any) -> Row:
         case {"name": service, "port": number} if name == "backendRefs":
             key, value, note = "→", f"{service}:{number}", f"weight {text_of(value.get('weight', 1))}"
         case str() if name == "image" and names[0] == "spec" and len(value) > TEXT_MAX:
-            value, most = _short_image(value), IMAGE_MAX
+            most = SYSTEM_IMAGE_MAX if value.startswith(f"{REGISTRY}/") else TEXT_MAX
+            value = _short_image(value, most)
         case {"verbs": verbs, "resources": resources}:
             key, value = f"{text_of(resources)}:", verbs
         case str() if name in ("imageID", "volumeName") and names[0] != "data":
@@ -202,9 +204,9 @@ def field_row(path: Path, value: Any) -> Row:
     return Row(".".join(map(str, path)), shortened(key), shortened(text_of(value), most), shortened(note), path=path)
 
 
-def _short_image(image: str) -> str:
+def _short_image(image: str, most: int) -> str:
     image = DIGEST_TAIL.sub("", image).removeprefix("docker.io/")
-    return f"…/{image.rpartition('/')[2]}" if len(image) > IMAGE_MAX and "/" in image else image
+    return f"…/{image.rpartition('/')[2]}" if len(image) > most and "/" in image else image
 
 
 def _short_id(identifier: str) -> str:

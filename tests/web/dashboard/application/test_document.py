@@ -17,7 +17,7 @@ from core.teaching.exercise_format.loading.loader import read_lab
 from core.web.common.access.rights import Permission
 from core.web.dashboard.application.cards import Cards
 from core.web.dashboard.application.document import Query, document_of
-from core.web.dashboard.application.fields import field_rows
+from core.web.dashboard.application.fields import field_row, field_rows
 from core.web.dashboard.application.objects import objects_of, subject_of
 from core.web.dashboard.inspect.panel_access import as_seen
 from core.web.dashboard.recording.page import content_of
@@ -414,3 +414,14 @@ def test_a_workload_in_focus_has_its_quota_and_its_disruption_budget():
         "object/resourcequotas/default/team",
         "service/default/web",
     }
+
+
+@pytest.mark.parametrize(
+    ("image", "shown"),
+    [
+        ("gcr.io/google-samples/hello-app:1.0", "…/hello-app:1.0"),
+        ("registry.k8s.io/kube-apiserver:v1.34.1", "registry.k8s.io/kube-apiserver:v1.34.1"),
+    ],
+)
+def test_only_an_image_of_the_control_plane_keeps_a_long_registry(image, shown):
+    assert field_row(("spec", "containers", 0, "image"), image).value == shown
