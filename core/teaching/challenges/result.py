@@ -30,9 +30,9 @@ LATER = marked(
     "The failed node’s Pods stayed ready endpoints for longer. "
     "Requests timed out for {player} s in your cluster, and for {kubernetes} s with Kubernetes."
 )
-SMALLER_SHARE = marked("A smaller share of your ready endpoints was on the node that failed.")
-LARGER_SHARE = marked("A larger share of your ready endpoints was on the node that failed.")
-NO_SHARE = marked("None of your ready endpoints was on the node that failed.")
+SMALLER_SHARE = marked("A smaller share of your requests went to Pods on the failed node.")
+LARGER_SHARE = marked("A larger share of your requests went to Pods on the failed node.")
+NO_SHARE = marked("No request went to a Pod on the failed node.")
 DELETED_PODS = marked("You left deleted Pods in the EndpointSlice, so requests went to addresses that no Pod had.")
 NO_ENDPOINTS = marked("Your Service had no ready endpoint for a while, so it refused every request.")
 STALE_ENDPOINTS = marked(

@@ -116,7 +116,7 @@ def test_a_deleted_pod_that_stays_an_endpoint_is_not_blamed_on_its_node(game):
     panel = game.panel()
     assert "You left deleted Pods in the EndpointSlice" in panel
     assert re.search(r"node was down</th> <td>0</td> <td>[1-9]", panel)
-    assert "None of your ready endpoints was on the node that failed" in panel
+    assert "No request went to a Pod on the failed node" in panel
     assert "stayed ready endpoints" not in panel
 
 

@@ -32,13 +32,13 @@ KUBERNETES = failures(node_down=[20] * 40)
     [
         (failures(node_down=[20] * 41), "about as well", []),
         (failures(node_down=[20] * 10), "You beat", ["sooner. They timed out for 10 s"]),
-        (failures(node_down=[10] * 40), "You beat", ["A smaller share"]),
-        (failures(node_down=[40] * 40), "lost fewer", ["A larger share"]),
+        (failures(node_down=[10] * 40), "You beat", ["A smaller share of your requests"]),
+        (failures(node_down=[40] * 40), "lost fewer", ["A larger share of your requests"]),
         (failures(node_down=[20] * 60), "lost fewer", ["for 60 s in your cluster, and for 40 s"]),
         (failures(node_down=[20] * 30, not_listening=[900]), "lost fewer", ["had crashed", "sooner"]),
         (failures(node_down=[20] * 30, overload=[190]), "about as well", ["sooner", "Too few Pods"]),
         (failures(node_down=[20] * 40, no_endpoints=[90]), "lost fewer", ["no ready endpoint"]),
-        (failures(pod_gone=[20] * 60), "lost fewer", ["left deleted Pods", "None of your ready endpoints"]),
+        (failures(pod_gone=[20] * 60), "lost fewer", ["left deleted Pods", "No request went to a Pod"]),
     ],
 )
 def test_the_largest_reason_comes_first(player, headline, reasons):
