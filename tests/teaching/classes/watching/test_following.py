@@ -119,6 +119,12 @@ def test_an_assistant_gets_masked_commands_and_no_output_and_cannot_project(work
     assert browser.post(f"{work.address}project").status_code == 403
 
 
+def test_an_assistant_can_open_the_followed_cluster(work):
+    browser = assistant()
+    link = re.search(r'href="([^"]+)">View the live cluster', browser.get(f"{work.address}follow/").text)[1]
+    assert browser.get(link).status_code == 200
+
+
 def test_an_assistants_console_does_not_read_the_secrets_on_each_refresh(work, wall_clock):
     cluster = Cluster.objects.get()
     add_command(f"login {PASSWORD}", 1)
