@@ -201,8 +201,10 @@ def _remove(course: Course, arguments: Arguments) -> None:
 
 
 def _select(course: Course, arguments: Arguments) -> None:
-    """Make an assignment the current one."""
+    """Make an assignment the current one. The room view shows no cluster of another assignment."""
     for assignment in course.assignments.filter(pk=arguments.assignment or 0):
+        if assignment.pk != course.current_id:
+            projection.stop_projecting_cluster(course)
         course.current = assignment
         course.save(update_fields=["current"])
 

@@ -25,6 +25,7 @@ from core.teaching.classes.live_drills.locking import locked
 from core.teaching.classes.live_drills.lookup import clusters_of, current_live_drill
 from core.teaching.classes.live_drills.starting import create_clusters
 from core.teaching.classes.name_masking.former_names import erase_names
+from core.teaching.classes.watching import projection
 from core.teaching.drills.starting import DRAWN_MAX
 from core.web.common.errors import BadRequest
 
@@ -53,6 +54,8 @@ def prepare(
             return live
         if _has_running_exam(course):  # the live console would replace the exam's
             raise BadRequest(tr(EXAM_IS_RUNNING))
+        projection.stop(course)  # the room needs the join code
+        projection.stop_projecting_cluster(course)
         announce_change(course)
         return course.live_drills.create(
             kind=kind,
@@ -184,6 +187,7 @@ def _complete_end(live: LiveDrill) -> None:
         _save(live, seconds=slowest - live.began)
     store_series(live)
     store_results(live)
+    projection.stop(live.course)  # a student's terminal would cover the final board
     _save(live, state=State.DEBRIEF)
 
 

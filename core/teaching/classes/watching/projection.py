@@ -60,10 +60,19 @@ def stop(course: Course) -> None:
     announce_change(course)
 
 
+def stop_projecting_cluster(course: Course) -> None:
+    """Take a student's cluster off the room view, which also removes the notice from that student's page."""
+    with turn():
+        course.assignments.exclude(mirrored=None).update(mirrored=None)
+    announce_change(course)
+
+
 def answer(enrollment: Enrollment, projection_id: int, consent: str) -> None:
     """Store a student's answer to the request that their page showed. After a refusal, the instructor must ask again."""
     with turn():
-        _open_request(enrollment, projection_id).update(consent=consent)
+        is_stored = _open_request(enrollment, projection_id).update(consent=consent)
+    if is_stored and consent != Consent.REFUSED:
+        stop_projecting_cluster(enrollment.course)
     announce_change(enrollment.course)
 
 

@@ -13,6 +13,7 @@ from core.models import AssignmentWork, Cluster, Enrollment, Projection
 from core.simulator.engine.clock import WallClock
 from core.teaching.classes.assigning import assignments
 from core.teaching.classes.enrollment import roster
+from core.teaching.classes.live_drills import lifecycle
 from core.teaching.classes.student_work.notices.versions import PageKey, read_versions
 from core.teaching.classes.watching import commands, following, projection
 from core.terminal.workstation.watched_output import cleaned
@@ -20,7 +21,7 @@ from core.web.common.access.rights import MAY, Role
 from core.web.dashboard.socket_guard import admitted
 from tests.support.teaching.classroom.assignments import Assigned, folder
 from tests.support.teaching.classroom.help_requests import follow_link
-from tests.support.teaching.classroom.live import LiveRoom
+from tests.support.teaching.classroom.live import OUTAGE, LiveRoom
 from tests.support.teaching.classroom.watching import (
     HTMX,
     add_command,
@@ -401,6 +402,61 @@ def test_projecting_a_cluster_replaces_a_projected_terminal(work):
     work.teacher.post(f"{work.base}do/mirror", {"student": AssignmentWork.objects.get().pk})
     assert "room-mirror" in work.room()
     assert "on the projector" not in work.browser.get(work.status).text
+
+
+def project_terminal(work):
+    work.ask()
+    work.answer("unnamed")
+
+
+def prepare_live_drill(work):
+    lifecycle.prepare(work.student.course, OUTAGE, 1)
+
+
+def select_other_assignment(work):
+    work.teacher.post(f"{work.base}do/select", {"assignment": work.work_elsewhere().student.classroom_id})
+
+
+@pytest.mark.parametrize("replace_content", [project_terminal, prepare_live_drill, select_other_assignment])
+def test_a_cluster_that_has_left_the_room_view_is_no_longer_called_projected(work, replace_content):
+    projected = AssignmentWork.objects.get()
+    notice = f"/me/word?class={work.student.course.code}&assignment={projected.classroom_id}"
+    work.teacher.post(f"{work.base}do/mirror", {"student": projected.pk})
+    assert "Your cluster is on the projector" in work.browser.get(notice).text
+    replace_content(work)
+    assert "mirrored-" not in work.room()
+    assert "Your cluster is on the projector" not in work.browser.get(notice).text
+
+
+def test_a_projected_cluster_stays_if_nothing_replaces_it(work):
+    projected = AssignmentWork.objects.get()
+    work.teacher.post(f"{work.base}do/mirror", {"student": projected.pk})
+    work.teacher.post(f"{work.base}do/select", {"assignment": projected.classroom_id})
+    work.ask()
+    work.answer("refused")
+    work.answer("named")
+    assert "mirrored-" in work.room()
+
+
+def test_a_new_live_drill_replaces_a_projected_terminal(work):
+    project_terminal(work)
+    prepare_live_drill(work)
+    assert "kubectl expose" not in work.room()
+
+
+def test_the_end_and_the_finish_of_a_live_drill_replace_a_projected_terminal(redis):
+    room = LiveRoom(students=1)
+    volunteer, cluster = room.enrollment(1), room.cluster(1)
+    add_command("kubectl get ingress", student=volunteer, cluster=cluster)
+    for advance in (lifecycle.end, lifecycle.finish):
+        room.teacher.post(f"{room.base}students/{volunteer.pk}/project")
+        form = {"projection": Projection.objects.get().pk, "answer": "unnamed"}
+        room.students[1].post(f"/me/watching/{room.course.code}/?cluster={cluster.pk}", form)
+        assert "kubectl get ingress" in room.teacher.get(f"{room.base}room/").text
+        is_covered = "terminal covers the debrief" in room.teacher.get(f"{room.base}live/").text
+        assert is_covered == (advance is lifecycle.finish)
+        advance(room.live)
+        assert "kubectl get ingress" not in room.teacher.get(f"{room.base}room/").text
 
 
 def test_a_cluster_that_is_not_the_students_is_neither_followed_nor_projected(work):

@@ -46,13 +46,14 @@ def _show(live: LiveDrill, drill: DrillLab | None, step: Step) -> None:
 
 
 def close(live: LiveDrill) -> None:
-    """Remove the poll, and open the teams' own debriefs. A live drill that never reached its debrief has neither."""
+    """Clear the room view, and open the teams' own debriefs. Do nothing unless the live drill is in its debrief."""
     drill = drill_of(live)
     with courses.locked(live.course):
         live.refresh_from_db()
         if live.state != LiveDrill.State.DEBRIEF:
             return
         diagnosis.remove_poll(live)
+        projection.stop(live.course)
         live.debrief["is_solution_shown"] = True
         live.save(update_fields=["debrief", "poll"])
         if drill:
