@@ -16,6 +16,8 @@ export class Bar {
     document.addEventListener('levelchange', () => this.isTight && this.fit());
     document.addEventListener('pane:opened', () => this.isTight && this.fit()); // the diagram brings its controls
     document.addEventListener('controls:changed', () => this.fit());
+    const helpCount = bar.querySelector('#help-count');
+    if (helpCount) new ResizeObserver(() => this.fit()).observe(helpCount);
     bar.querySelector('#menu > summary')?.addEventListener('click', () => this.foldMenu());
     bar.dataset.fitted = 'true';
     this.fit();

@@ -124,6 +124,34 @@ def test_every_page_lists_a_request_from_an_assignment_that_is_not_on_the_consol
     assert "asks for help" in work.teacher.get(follow_link(request)).text
 
 
+def test_the_form_for_a_live_drill_lists_the_requests_of_its_class():
+    work = Assigned("lab/why-three")
+    course = Course.objects.get()
+    ask_in_new_assignment(work.browser, course, "Homework")
+    assert len(requests_on(work.teacher, f"/live-drills/new?course={course.code}")) == 1
+    assert requests_on(work.teacher, "/live-drills/new?course=OTHER") == []
+
+
+def request_count_on(browser, address):
+    """Return the link to the requests that the page of a cluster loads, or None if it loads none."""
+    slot = re.search(r'id="help-count"[^>]*hx-get="([^"]+)"', browser.get(address, follow=True).text)
+    return browser.get(slot[1], headers=HTMX).text.strip() if slot else None
+
+
+def test_staff_in_a_students_cluster_see_the_number_of_requests_and_the_room_does_not():
+    work, _, assistant, _ = staffed()
+    dashboard = f"/clusters/{AssignmentWork.objects.get().cluster.name}/"
+    assert request_count_on(work.teacher, dashboard) == ""
+    work.browser.post(own_address(), {"action": "ask"})
+    for browser, page in ((work.teacher, "lab/"), (work.teacher, "text/"), (assistant, "")):
+        link = request_count_on(browser, dashboard + page)
+        assert "1 request for help" in link
+        assert f'href="{work.base}"' in link
+        assert "Ada" not in link
+    assert request_count_on(work.browser, dashboard) is None
+    assert request_count_on(work.teacher, f"{dashboard}?beside=1&projected=1") is None
+
+
 def test_an_answer_closes_only_the_request_that_the_page_showed(wall_clock):
     work = Assigned("lab/why-three")
     first = ask_in_new_assignment(work.browser, Course.objects.get(), "First")

@@ -63,8 +63,11 @@ def _button(request: HtmxHttpRequest, requester: Requester) -> HttpResponse:
 @never_cache
 @require_http_methods(["GET", "POST"])
 def request_list(request: HtmxHttpRequest, code: str) -> HttpResponse:
-    """List the open requests of a class. A POST first marks the one with the key `request` as answered."""
+    """List the open requests of a class, or with `?count` link to them. A POST first answers the one named `request`."""
     course = course_with(code)
+    if "count" in request.GET:
+        context = {"code": course.code, "count": len(help_requests.open_requests(course))}
+        return render(request, "classroom/help/count.html", context)
     if request.method == "POST":
         help_requests.mark_answered(course, request.POST.get("request", ""))
         if not request.htmx:

@@ -51,12 +51,14 @@ def context_of(request: HttpRequest, cluster: Cluster) -> dict[str, Any]:
     mark_watched(cluster)
     visitor = visitor_of(request)
     may_work = Permission.WORK in visitor.rights(cluster.name)
+    reviewed = visitor.reviewed(cluster.name)
     return {
         "cluster": cluster,
         "whose": visitor.whose(cluster),
         "may": visitor.offered(cluster.name),
         "kubectl": may_work,
-        "editable": visitor.reviewed(cluster.name) if may_work else None,
+        "editable": reviewed if may_work else None,
+        "reviewed_course": reviewed.course if reviewed else None,
         "teaches": Permission.TEACH in visitor.rights(),
         "beside": "beside" in request.GET,
         "tries": suggestions(request.GET.get("start", ""), cluster.name),

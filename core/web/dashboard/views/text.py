@@ -47,6 +47,8 @@ def text(request: HtmxHttpRequest, name: str) -> HttpResponse:
     context = tables_context(request, cluster, view) | parts_in(request, view) | followed_in(request, view)
     may_change = not view.is_past and visitor_of(request).may_change(name)
     context["offers_roles"] = may_change and offers_manual_roles(cluster)
+    reviewed = visitor_of(request).reviewed(name)
+    context["reviewed_course"] = reviewed.course if reviewed else None
     return render(request, "dashboard/text.html", context)
 
 

@@ -46,6 +46,9 @@ def new_live_drill(request: HtmxHttpRequest) -> HttpResponse:
     chosen = values.get("exercise")
     context = {**form_context(request), "values": values, "problem": problem}
     context["previous_team_size"] = _previous_team_size(context["open_classes"], values.get("course"))
+    context["chosen_class"] = next(
+        (each for each in context["open_classes"] if each.code == values.get("course")), None
+    )
     if "all" in values or (chosen and chosen not in outage_names()):
         context["further_exercises"] = exercises.further_exercises(hidden_from(request))
     return render(request, "classroom/live/console/new.html", context, status=400 if problem else 200)
