@@ -11,6 +11,7 @@ from core.teaching.attribution import authors
 from core.teaching.expressions.compiling import Expression, stored_name
 from core.teaching.expressions.last_command import TypedCommand, last_command
 from core.teaching.expressions.query_filters import only
+from core.terminal.workstation.command_errors import error_of
 from core.terminal.workstation.home import history_of
 
 LATER_WRITE = "SELECT MIN(revision) FROM core_revision WHERE cluster_id = %s AND revision > %s AND resource = %s"
@@ -22,15 +23,23 @@ TRACKED = frozenset({"objects", "history", "journal", "began", "answers", "manua
 
 
 class CommandInput(NamedTuple):
-    """The last command in the history of a home directory, from the wall time `since`."""
+    """The last command in the history of a home directory, from the wall time `since`, and its error."""
 
     home_id: int
     since: float
     command: TypedCommand | None
+    error: str
+
+    @classmethod
+    def read(cls, home_id: int, history: str, since: float) -> CommandInput:
+        """Find the command in the content of the history, and add its error."""
+        command = last_command(history, since)
+        error = error_of(home_id, command.line, command.time) if command else ""
+        return cls(home_id, since, command, error)
 
     def has_changed(self) -> bool:
         """Read the history again. A command that only looks at the cluster does not count."""
-        return last_command(history_of(self.home_id), self.since) != self.command
+        return self.read(self.home_id, history_of(self.home_id), self.since) != self
 
 
 @dataclass(slots=True)

@@ -24,12 +24,14 @@ class TypedCommand(NamedTuple):
     """One program of a command line. `output` is the file that it writes to, or `|` for a pipe.
 
     `source` has the words of the first program of its pipeline, if that is another one.
+    `line` is the first line of the whole command.
     """
 
     time: int
     words: tuple[str, ...]
     output: str = ""
     source: tuple[str, ...] = ()
+    line: str = ""
 
     @property
     def text(self) -> str:
@@ -46,12 +48,13 @@ def last_command(history: str, since: float) -> TypedCommand | None:
     for time, text in reversed(timed_commands(history)):
         if time < int(since):
             break
+        line = text.partition("\n")[0]
         for program in reversed(_programs(text.replace("\\\n", " ").partition("\n")[0][:LENGTH_MAX])):
             writes_file = program.output not in ("", "|")
             if not writes_file and ONLY_TESTS.match(program.text):
-                test = test or program._replace(time=time)
+                test = test or program._replace(time=time, line=line)
             elif writes_file or not ONLY_READS.match(program.text.partition(" -- ")[0]):
-                return program._replace(time=time)
+                return program._replace(time=time, line=line)
     return test
 
 

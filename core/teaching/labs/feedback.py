@@ -69,7 +69,8 @@ def with_useful_reasons(session: LabSession, verdict: StepResult) -> StepResult:
         history = session.shell_history()
         if command := last_command(history, advisor.opened):
             lesson = "\n".join((step.text, *step.hints))
-            advisor.commands = Commands(advisor.context, command, history, lesson, advisor.opened)
+            error = session.inputs.command.error if session.inputs.command else ""  # a script has no terminal
+            advisor.commands = Commands(advisor.context, command, history, lesson, advisor.opened, error)
     return replace(verdict, findings=tuple(advisor.with_reasons(verdict.findings)))
 
 

@@ -37,7 +37,6 @@ from core.teaching.exercise_format.steps.order import Arrange
 from core.teaching.expressions.cel_context import CelContext, Mark, mark
 from core.teaching.expressions.compiling import BadExpression
 from core.teaching.expressions.inputs import CommandInput, Inputs
-from core.teaching.expressions.last_command import last_command
 from core.teaching.runs import setup_runner, task_start
 from core.teaching.runs.first_try import was_correct
 from core.teaching.runs.policy import CLOSED, Policy, policy_of_cluster
@@ -141,7 +140,7 @@ class LabSession:
         """Return the content of the student's `~/.bash_history`, whose last command becomes an input of the step."""
         home_id, since = learner_home_id(self.run), self.run.moved or 0
         content = history_of(home_id) if home_id else ""
-        self.inputs.command = CommandInput(home_id or 0, since, last_command(content, since))
+        self.inputs.command = CommandInput.read(home_id or 0, content, since)
         return content
 
     def _read_home(self) -> Tree:

@@ -9,6 +9,7 @@ It uses the kernel and the programs of the containers, but runs in the web proce
 - `pending_lines.py` holds entered lines until `line_batches.py` stores them in the history, `command_log.py` and
   `user_log.py`, `command_results.py`. `log_masking.py` masks the commands that others can read.
 - `watched_shell.py` observes a student's commands for `watched_log.py` and `watched_output.py`, which others can read.
+- `command_errors.py` keeps the errors of failed commands for a lab's feedback.
 - `kit_files.py` mounts the course kit, `git` clones it, and `web_hosts.py` serves its URLs to curl and wget.
 - `uploads.py` and `download.py` move files between the home directory and the learner's computer.
 - `task_files.py` adds the files of a task to the home directory, and reads it for a check.

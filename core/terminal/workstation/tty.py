@@ -13,6 +13,7 @@ from core.linux.kernel.filesystem import FileSystem
 from core.linux.kernel.state import Process
 from core.linux.kernel.terminal import END_OF_FILE
 from core.terminal.workstation import history
+from core.terminal.workstation.command_errors import CommandErrors
 from core.terminal.workstation.command_results import CommandResults
 from core.terminal.workstation.events import Event, Exited, HistoryChanged, Mode, ModeChanged, Output, RemoteModeChanged
 from core.terminal.workstation.history_expansion import ExpansionError, expand
@@ -45,7 +46,9 @@ class Tty:
         on_local_line: Callable[[str, bool, FileSystem], None] | None = None,
         results: CommandResults | None = None,
         watched: WatchedShell | None = None,
+        errors: CommandErrors | None = None,
     ) -> None:
+        self._errors = errors or CommandErrors(home_id=0)
         self._results = results or CommandResults()
         self._watched = watched or WatchedShell()
         self.on_line, self._is_held, self._on_local_line = on_line, is_held, on_local_line
@@ -156,6 +159,7 @@ class Tty:
         text = self._screen.show(self._command.stdout.read(OUTPUT_BYTES), is_raw=self._has_raw_output)
         self._results.see_output(text)
         self._watched.see_output(text)
+        self._errors.see_output(text)
         if self._command.stdout.file.buffer:
             return [Output(text)]
         self._has_raw_output = self._is_raw()
@@ -202,6 +206,7 @@ class Tty:
             status = self.task.processes[prompt.pid].state.get("status", 0)
             self._results.end(status, is_on_node=False)
             self._watched.end(status, is_remote=False)
+            self._errors.end(status)
         if self._is_held():
             return BUSY
         if not self._typeahead:
@@ -214,6 +219,7 @@ class Tty:
             history.add(self.files, text, is_continuation=prompt.is_continuation)
             self.on_line(text, prompt.is_continuation)
         self._watched.read_line(text, "", is_continuation=prompt.is_continuation)
+        self._errors.read_line(text, is_continuation=prompt.is_continuation)
         self._send(f"{text}\n")
         return BUSY
 

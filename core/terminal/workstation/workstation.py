@@ -28,6 +28,7 @@ from core.terminal.kubectl.downloads import Downloads
 from core.terminal.kubectl.threads import in_thread
 from core.terminal.workstation import line_batches, network, pending_lines, watched_log, web_hosts
 from core.terminal.workstation.buckets import TokenBucket
+from core.terminal.workstation.command_errors import CommandErrors
 from core.terminal.workstation.command_log import with_log_entry
 from core.terminal.workstation.command_results import CommandResults
 from core.terminal.workstation.home import HomeDirectory, kubeconfig_files
@@ -193,8 +194,9 @@ class Workstation:
             results = CommandResults(self._record_result)
             record_line = partial(self._record_line, results)
             watched = WatchedShell(self.cluster.pk, self._find_author, self._record_watched)
+            errors = CommandErrors(self.home_id)
             with speaking(code):
-                tty = Tty(self._kernel, record_line, self._is_prompt_held, record_line, results, watched)
+                tty = Tty(self._kernel, record_line, self._is_prompt_held, record_line, results, watched, errors)
             if notice:
                 tty.notify(notice)
             return tty

@@ -42,7 +42,7 @@ from core.teaching.goals.advice.near_misses import (
     other_object,
 )
 from core.teaching.goals.advice.obstacles import has_new_container
-from core.teaching.goals.advice.refusals import open_refusal, refusal_advice
+from core.teaching.goals.advice.refusals import failure_advice, is_reported_in, open_refusal, refusal_advice
 from core.teaching.goals.advice.statuses import reported_status, wrong_replicas
 from core.teaching.goals.advice.targets import Target, is_about_settings, mentions, subject_targets, targets_of
 from core.teaching.goals.advice.violations import violation
@@ -86,13 +86,22 @@ class Advisor:
         return Behavior(self.context, own, self.is_puzzle, self.is_visitor, has_release=own != self.changed)
 
     @cached_property
+    def quotes_errors(self) -> bool:
+        """False if the step asks for a rejection. An error can quote a Secret, so only the student gets it."""
+        is_expected = any(ON_REJECTION.search(goal.text) for goal in _expressions(self.step))
+        return isinstance(self.step, ActStep) and not is_expected and not self.is_visitor
+
+    @property
+    def command_error(self) -> str:
+        """The error with which the student's last command has failed."""
+        return self.commands.error if self.commands and self.quotes_errors else ""
+
+    @cached_property
     def refusal(self) -> RequestAnswered | None:
-        """The student's rejected write, unless the step asks for one. Its error can quote a Secret."""
-        goals = _expressions(self.step)
-        is_expected = any(ON_REJECTION.search(goal.text) for goal in goals)
-        if is_expected or self.is_visitor or not isinstance(self.step, ActStep):
-            return None
-        return open_refusal(self.context, goals)
+        """The student's rejected write, unless a later command has failed with another error."""
+        request = open_refusal(self.context, _expressions(self.step)) if self.quotes_errors else None
+        is_outdated = request and self.command_error and not is_reported_in(request, self.command_error)
+        return None if is_outdated else request
 
     @cached_property
     def strays(self) -> list[Address]:
@@ -156,9 +165,13 @@ class Advisor:
             parts = self._outcome(goal, finding)
         if isinstance(goal, Must | CheckedGoal):
             parts += self.behavior.meaning(goal.that if isinstance(goal, Must) else None, _requested(self.step), parts)
+        of_command = self.commands.reasons(goal, self.changed) if self.commands else []
+        is_command_explained = self.commands is not None and self.commands.is_reported
         if self.refusal:
             parts = [refusal_advice(self.refusal), *parts]
-        return (self.commands.reasons(goal, self.changed) if self.commands else []) + parts, references
+        elif self.command_error and not is_command_explained:
+            parts = [failure_advice(self.command_error), *parts]
+        return of_command + parts, references
 
     def _not_yet_shown(self, parts: Sequence[Advice]) -> list[Advice]:
         new = list({each.text: each for each in parts if each.text not in self.shown_texts}.values())
@@ -259,6 +272,8 @@ class Advisor:
         words = {"kind": self.context.view.registry.by_name[resource].kind, "name": target.name}
         if self.refusal and (self.refusal.verb, self.refusal.resource) == ("create", resource):
             return refusal_advice(self.refusal)  # the student has just tried to create it
+        if self.command_error and not self.refusal and self.commands and self.commands.creates_object:
+            return failure_advice(self.command_error)
         if revision > self.context.since.revision:
             return Advice(DELETED.format(**words))
         if self.step.setup or (target.is_owner and not revision):  # a set-up can delete it on purpose

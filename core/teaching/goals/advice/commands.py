@@ -1,6 +1,6 @@
 """Says why the student's last command has changed nothing: it ran in the wrong place, or it only changed a file.
 
-The history has no exit status and no output, so each sentence states only what the command line and the cluster prove.
+The history has no output, so each sentence states only what the command line and the cluster prove.
 """
 
 import posixpath
@@ -42,6 +42,7 @@ NO_WRITE = (
     (re.compile(r" port-forward "), ONLY_TUNNEL),
 )
 KUBECTL = ("kubectl", "k")
+CREATING_VERBS = frozenset({"apply", "create", "expose", "run"})
 PUSHES = re.compile(r"(docker|podman) .*\bpush\b")
 RENDERS = re.compile(r"^helm template | --dry-run")
 KILLS = re.compile(r"kill (-\w+ )?1$|pkill|killall")
@@ -55,7 +56,7 @@ ON_OTHER_MACHINES = ("ssh", "scp", "docker", "podman", "git")
 class Commands:
     """`lesson` has the step's text and all its hints, and `opened` is the time at which the step opened.
 
-    The reason goes to the first goal that it can explain.
+    `error` is what the command has failed with. The reason goes to the first goal that it can explain.
     """
 
     context: CelContext
@@ -63,6 +64,7 @@ class Commands:
     history: str
     lesson: str
     opened: float
+    error: str
     is_reported: bool = False
 
     def reasons(self, goal: Clause, changed: Sequence[Address]) -> list[Advice]:
@@ -71,6 +73,11 @@ class Commands:
         text = "" if self.is_reported else self._reason(goal, changed)
         self.is_reported |= bool(text)
         return [Advice(text, (text,), False)] if text else []
+
+    @property
+    def creates_object(self) -> bool:
+        """Whether the command is one with which kubectl creates objects."""
+        return self.command.words[0] in KUBECTL and not CREATING_VERBS.isdisjoint(self.command.words)
 
     def is_requested(self, name: str) -> bool:
         """Return whether the step's text or a hint has a command with the same verb for the object `name`."""

@@ -1,4 +1,4 @@
-"""Quotes the error with which the API server has rejected a write of the student."""
+"""Quotes the error with which the API server has rejected a write of the student, or with which a command has failed."""
 
 from http import HTTPStatus
 
@@ -13,6 +13,8 @@ from core.teaching.goals.advice.near_misses import Advice
 from core.teaching.goals.advice.targets import depends_on
 
 REJECTED = noted("The API server rejected your request: “{verbatim}”")
+FAILED = noted("Your command failed: “{verbatim}”")
+COMPARED_LENGTH = 60  # characters at the start of a message, because kubectl can print the rest on other lines
 
 
 def open_refusal(context: CelContext, goals: list[Expression]) -> RequestAnswered | None:
@@ -35,6 +37,16 @@ def open_refusal(context: CelContext, goals: list[Expression]) -> RequestAnswere
 def refusal_advice(request: RequestAnswered) -> Advice:
     """The student has already received the error, so it reveals nothing."""
     return Advice(REJECTED.format(verbatim=excerpt(request.message)), is_mistake=False)
+
+
+def failure_advice(error: str) -> Advice:
+    """`error` is a line that the student's terminal has shown."""
+    return Advice(FAILED.format(verbatim=excerpt(error)), is_mistake=False)
+
+
+def is_reported_in(request: RequestAnswered, error: str) -> bool:
+    """Return whether the error of a command is the API server's response to this request."""
+    return request.message[:COMPARED_LENGTH] in error
 
 
 def _is_mistake(request: RequestAnswered) -> bool:
