@@ -120,6 +120,7 @@ class CauseFinder:
             finding = self._before_repair(finding.root) or self._before_repair(problem.subject) or finding
         if finding.cause is None:
             finding = self._at_onset(finding.root) or self._at_onset(problem.subject) or finding
+        finding = self._before_last_repair(finding, problem.subject) or finding
         self._roots.add(finding.cause or finding.root)
         alike.append(self._before_fault(problem, finding.cause) or finding)
         return alike[-1]
@@ -168,6 +169,23 @@ class CauseFinder:
         finder = self._finder_at(min(later) - SLACK) if later else None
         finding = finder._of_subject(subject) if finder else None
         return finding if finding and finding.candidate and finding.candidate.undone < inf else None
+
+    def _before_last_repair(self, finding: Finding, subject: str) -> Finding | None:
+        """Of two overlapping faults, the one that began an outage can end first. The other then keeps the blame."""
+        candidate = finding.candidate
+        if candidate is None or candidate.undone == inf:
+            return None
+        outage = self.outages.get(SERVICE + subject.removeprefix("service/"))
+        if outage is None or outage.last <= candidate.undone:
+            return None
+        overlapping = {fault: end for fault, end in self.log.faults if end and fault.time <= candidate.undone < end}
+        finder = self._finder_at(max(overlapping.values()) - SLACK) if overlapping else None
+        if finder is None:
+            return None
+        earlier = CauseFinder(finder.view)._of_subject(subject)  # with its own log, in which that fault is active
+        if earlier.candidate is None or earlier.candidate.change not in overlapping:
+            return None
+        return earlier._replace(candidate=earlier.candidate._replace(undone=overlapping[earlier.candidate.change]))
 
     def _at_onset(self, subject: str) -> Finding | None:
         """An overload turns into failed probes and back-offs, which hide it. Its first seconds still show the cause."""

@@ -230,6 +230,8 @@ def test_the_report_of_a_node_lasts_until_its_restart_although_a_second_node_has
     page.after(2)
     page.after(6)
     last = page.do("restart node/worker-2")
+    page.after(1)
+    assert [each.cause.name for each in incidents(view_of(page.world))] == ["worker-2"]
     pane = pane_of(page.after(12))
     reported = sorted((each.incident.cause.name, each.start, each.end) for each in page.ended())
     assert [name for name, *_ in reported] == ["worker-1", "worker-2"], pane
