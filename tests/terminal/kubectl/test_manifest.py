@@ -74,7 +74,7 @@ def test_apply_removes_what_a_client_side_apply_set_and_the_manifest_lacks() -> 
     (outcome,) = apply(client, MAP.format(value="x"))
     assert world.get("configmaps", "default", "settings")["data"] == {"a": "x", "c": "x"}
     assert (outcome.verdict, outcome.warnings) == ("configured", ())
-    assert "  b: x" in [line.text for line in outcome.lines if line.sign == "-"]
+    assert [line for line in outcome.lines if line.sign in "+-"] == [("-", "  b: x")]
     assert tried == outcome
     (again,) = apply(client, MAP.format(value="x"), is_try=True)
     assert (again.verdict, again.warnings) == ("unchanged", ())

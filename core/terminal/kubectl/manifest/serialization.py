@@ -5,8 +5,9 @@ from difflib import unified_diff
 from typing import NamedTuple
 
 from core.lib.kube.go import yaml
-from core.lib.kube.objects import Obj
+from core.lib.kube.objects import Obj, annotations_of
 from core.lib.kube.resources import Resource
+from core.lib.kube.wellknown import LAST_APPLIED
 from core.lib.language import marked, tr
 
 UNWRITTEN = ("managedFields", "resourceVersion", "uid", "generation", "creationTimestamp")
@@ -44,8 +45,10 @@ def compared(row: Resource, before: Obj | None, after: Obj) -> list[Line]:
 
 
 def wanted(row: Resource, obj: Obj) -> list[str]:
-    """The lines that say what is wanted."""
-    meta = {name: value for name, value in obj["metadata"].items() if name not in UNWRITTEN}
+    """The lines that say what is wanted. kubectl's copy of the last manifest would push the changes out of sight."""
+    meta = {name: value for name, value in obj["metadata"].items() if name not in (*UNWRITTEN, "annotations")}
+    if annotations := {key: text for key, text in annotations_of(obj).items() if key != LAST_APPLIED}:
+        meta["annotations"] = annotations
     return as_yaml({**editable(row, obj), "metadata": meta}).splitlines()
 
 
