@@ -4,16 +4,17 @@ from typing import Any
 
 from core.lib.kube.objects import Obj, clone
 from core.lib.kube.pods import containers_of
-from core.lib.kube.storage import BOUND_BY_CONTROLLER
+from core.lib.kube.storage import BOUND_BY_CONTROLLER, PROVISIONERS
+from core.lib.kube.taints import OUT_OF_SERVICE
 from core.lib.kube.wellknown import RESTARTED
 
 ADDED_KEYS = (
     *("kubectl.kubernetes.io/last-applied", "deployment.kubernetes.io/", "deprecated.daemonset.", "pod-template-hash"),
-    *("pv.kubernetes.io/", "volume.kubernetes.io/", "volume.beta.kubernetes.io/", "batch.kubernetes.io/"),
-    *("controller-uid", "job-name"),
+    *("pv.kubernetes.io/", "volume.kubernetes.io/", *PROVISIONERS),
+    *("batch.kubernetes.io/", "controller-uid", "job-name"),
 )
 """Prefixes of the labels and annotations that kubectl and the controllers set."""
-ADDED_FINALIZERS = ("kubernetes.io/", "service.kubernetes.io/", "external-")
+ADDED_FINALIZERS = ("kubernetes.io/", "service.kubernetes.io/", "external-provisioner.", "external-attacher/")
 ADDED_TAINTS = ("node.kubernetes.io/", "node.cloudprovider.kubernetes.io/")
 TOKEN_VOLUME = "kube-api-access-"
 
@@ -28,7 +29,7 @@ def manifest_of(obj: Obj) -> Obj:
         spec["template"] = template_of(obj)
     match obj["kind"] if is_built_in else "":
         case "Node":
-            taints = [each for each in spec.get("taints", ()) if not each["key"].startswith(ADDED_TAINTS)]
+            taints = [each for each in spec.get("taints", ()) if not _is_added_taint(each["key"])]
             found["metadata"].pop("annotations", None)
             found["spec"] = _present({"taints": taints, "unschedulable": spec.get("unschedulable")})
         case "Service" if spec.get("clusterIP") != "None":
@@ -71,6 +72,10 @@ def merge_patch(before: Obj, after: Obj) -> Obj:
         if (old := before.get(key)) != value:
             patch[key] = merge_patch(old, value) if isinstance(old, dict) and isinstance(value, dict) else value
     return patch
+
+
+def _is_added_taint(key: str) -> bool:
+    return key.startswith(ADDED_TAINTS) and key != OUT_OF_SERVICE  # which only an administrator sets
 
 
 def _metadata(meta: Obj) -> Obj:

@@ -1,12 +1,17 @@
 """A link keeps what a user wrote, in its order with the faults, and its dialog lists what still differs."""
 
+import json
 from base64 import b64encode
 from html import unescape
 
 import pytest
+from django.template.loader import render_to_string
 
+from core.lib.kube.storage import BETA_CLASS
+from core.lib.kube.taints import OUT_OF_SERVICE
 from core.models import Cluster
 from core.teaching.links import history
+from core.teaching.links.trial import Copy
 from core.teaching.scripts.virtual_cluster import VirtualCluster
 from tests.support.teaching.links import cluster_after, copy_and_compare, link_of, opened
 
@@ -177,6 +182,30 @@ def test_a_link_keeps_an_orphaned_replica_set_and_labels_that_a_controller_usual
     copy, differences = copy_and_compare(small_cluster_after(APPLICATION + script))
     assert differences == []
     assert (copy.omitted, copy.missing, copy.added, copy.differences) == ([], [], [], [])
+
+
+def test_a_link_keeps_your_taints_finalizers_and_annotations_that_resemble_those_of_components():
+    metadata = {"finalizers": ["external-dns.example.com/keep"], "annotations": {BETA_CLASS: "slow"}}
+    claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+    manifest = {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "old", **metadata}}
+    script = f"""\
+> kubectl taint node worker-2 {OUT_OF_SERVICE}=nodeshutdown:NoExecute
+> echo '{json.dumps(manifest | {"spec": claim})}' | kubectl create -f -
+> run 10s
+"""
+    with small_cluster_after(script) as original:
+        copy = link_of(original)
+    with opened(copy) as cluster:
+        taints = named(cluster, "nodes", "worker-2", "")["spec"].get("taints", ())
+        found = named(cluster, "persistentvolumeclaims", "old")["metadata"]
+    has_finalizer = "external-dns.example.com/keep" in found["finalizers"]
+    storage_class = found.get("annotations", {}).get(BETA_CLASS)
+    assert ([each["key"] for each in taints], has_finalizer, storage_class) == ([OUT_OF_SERVICE], True, "slow")
+
+
+def test_the_dialog_says_that_a_link_has_no_old_revisions():
+    dialog = render_to_string("links/dialog.html", {"copy": Copy("workers: 1", [], [], [], [])})
+    assert "The old revisions of finished rollouts" in dialog
 
 
 def test_the_repeated_writes_pass_the_filter_for_secrets():
