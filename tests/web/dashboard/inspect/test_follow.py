@@ -143,6 +143,11 @@ def test_a_write_is_stored_by_a_majority_and_by_a_group_of_one_alone() -> None:
     assert "etcd committed the write: a single member is its own quorum" in lines(alone, made)
 
 
+def test_a_write_as_the_controller_manager_itself_names_no_controller() -> None:
+    """The leader election and the token controller share this user, so only the process is certain."""
+    assert words.writer("system:kube-controller-manager").name == "controller manager"
+
+
 def test_the_scheduler_takes_turns_among_equals() -> None:
     told = [line for line in lines(shop(), SHOP) if line.startswith("the scheduler chose")]
     assert told == ["the scheduler chose worker-1 from 2 feasible nodes; 2 were tied, so it chose round-robin"]

@@ -11,6 +11,8 @@ from core.journal.events import Decided, Reconciled, RequestAnswered, RuntimeCal
 from core.journal.sentences import UPDATED_STATUS, wrote
 from core.journal.terms import term
 from core.kubernetes.client import LoopId
+from core.kubernetes.controllers.cluster.leaderelection import ControllerManagerLease
+from core.lib.kube.controlplane import CONTROLLER_MANAGER
 from core.lib.kube.requests import APISERVER, NODE
 from core.lib.kube.resources import REGISTRY
 from core.lib.language import marked, tr, translate_noted, trn
@@ -41,8 +43,14 @@ class Author(NamedTuple):
 
 @cache
 def components() -> dict[str, Author]:
-    """By username, those of the control plane. Where several write as one user, the first of the controller manager."""
-    found = {APISERVER.name: Author("API server", "apiserver", "apiserver/")}
+    """By username, those of the control plane. Where several write as one user, the first of the controller manager.
+
+    The controller manager's own user stands for the process, although the token controller also writes as it.
+    """
+    found = {
+        APISERVER.name: Author("API server", "apiserver", "apiserver/"),
+        ControllerManagerLease.user.name: component(CONTROLLER_MANAGER, ControllerManagerLease.name),
+    }
     for kind in (kind for kind in CONTROL_LOOPS if kind not in NODE_LOCAL):  # in order, as a set is not
         for loop in CONTROL_LOOPS[kind]:
             found.setdefault(loop.user.name, component(kind, loop.name))
