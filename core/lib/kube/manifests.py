@@ -9,9 +9,22 @@ from core.lib.kube.taints import OUT_OF_SERVICE
 from core.lib.kube.wellknown import RESTARTED
 
 ADDED_KEYS = (
-    *("kubectl.kubernetes.io/last-applied", "deployment.kubernetes.io/", "deprecated.daemonset.", "pod-template-hash"),
-    *("pv.kubernetes.io/", "volume.kubernetes.io/", *PROVISIONERS),
-    *("batch.kubernetes.io/", "controller-uid", "job-name"),
+    "batch.kubernetes.io/controller-uid",
+    "batch.kubernetes.io/cronjob-",
+    "batch.kubernetes.io/job-",
+    "controller-uid",
+    "deployment.kubernetes.io/desired-replicas",
+    "deployment.kubernetes.io/max-replicas",
+    "deployment.kubernetes.io/revision",
+    "deprecated.daemonset.",
+    "job-name",
+    "kubectl.kubernetes.io/last-applied",
+    "pod-template-hash",
+    "pv.kubernetes.io/bind-completed",
+    "pv.kubernetes.io/bound-by-controller",
+    "pv.kubernetes.io/provisioned-by",
+    "volume.kubernetes.io/selected-node",
+    *PROVISIONERS,
 )
 """Prefixes of the labels and annotations that kubectl and the controllers set."""
 ADDED_FINALIZERS = ("kubernetes.io/", "service.kubernetes.io/", "external-provisioner.", "external-attacher/")

@@ -7,6 +7,7 @@ from html import unescape
 import pytest
 from django.template.loader import render_to_string
 
+from core.lib.kube.objects import annotations_of
 from core.lib.kube.storage import BETA_CLASS
 from core.lib.kube.taints import OUT_OF_SERVICE
 from core.models import Cluster
@@ -206,6 +207,20 @@ def test_a_link_keeps_your_taints_finalizers_and_annotations_that_resemble_those
 def test_the_dialog_says_that_a_link_has_no_old_revisions():
     dialog = render_to_string("links/dialog.html", {"copy": Copy("workers: 1", [], [], [], [])})
     assert "The old revisions of finished rollouts" in dialog
+
+
+def test_a_link_keeps_your_annotations_where_a_component_usually_writes_them():
+    script = """\
+> kubectl annotate deployment web batch.kubernetes.io/note=nightly
+> kubectl create configmap report
+> kubectl annotate configmap report volume.kubernetes.io/note=slow
+> run 10s
+"""
+    copy, _ = copy_and_compare(small_cluster_after(APPLICATION + script))
+    assert (copy.omitted, copy.missing, copy.added, copy.differences) == ([], [], [], [])
+    with opened(copy) as cluster:
+        assert annotations_of(named(cluster, "deployments.apps", "web")).get("batch.kubernetes.io/note") == "nightly"
+        assert annotations_of(named(cluster, "configmaps", "report")).get("volume.kubernetes.io/note") == "slow"
 
 
 def test_the_repeated_writes_pass_the_filter_for_secrets():
