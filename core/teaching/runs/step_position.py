@@ -39,8 +39,18 @@ def has_moved_on(run: LabRun, lab: Lab) -> bool:
     following = next((record.began for _, record in later if not _is_gone(run, record)), None)
     if following is None:
         return False
-    left = passed if passed.seq > following.seq else following  # the student can return to pass a step
+    left = after_earlier_tasks(
+        run, lab, following, passed
+    )  # the student can return to pass this step or an earlier one
     return authors.has_acted(run.cluster, left.revision, left.seq)
+
+
+def after_earlier_tasks(run: LabRun, lab: Lab, *positions: Mark) -> Mark:
+    """Return the latest of these positions and of the passes of the tasks before the current step."""
+    earlier = [step.id for step in lab.steps[: run.step] if isinstance(step, ActStep) and step.id in run.steps]
+    tasks = [record_of(run.steps[step_id]) for step_id in earlier]
+    passes = [task.judged for task in tasks if task.judged and task.has_work()]
+    return max([*positions, *passes], key=lambda position: (position.seq, position.revision))
 
 
 def _is_gone(run: LabRun, record: Record) -> bool:

@@ -11,7 +11,8 @@ from core.teaching.attribution import authors
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.exercise_format.steps import ActStep, Step
 from core.teaching.expressions.cel_context import Mark
-from core.teaching.runs.records import Record, record_of
+from core.teaching.runs.records import Record
+from core.teaching.runs.step_position import after_earlier_tasks
 
 
 def after_leaving(run: LabRun, step: Step, record: Record) -> Record:
@@ -26,11 +27,7 @@ def after_returning(run: LabRun, lab: Lab, record: Record, here: Mark) -> Record
     """Return the record of the current step, which the student has just opened again at the position `here`."""
     if not _can_start_later(lab.steps[run.step], record):
         return record
-    earlier = [step.id for step in lab.steps[: run.step] if isinstance(step, ActStep) and step.id in run.steps]
-    tasks = [record_of(run.steps[step_id]) for step_id in earlier]
-    passes = [task.judged for task in tasks if task.judged and task.has_work()]
-    began = max([record.began, *passes], key=lambda position: (position.seq, position.revision))
-    return replace(record, began=began, revisited=here)
+    return replace(record, began=after_earlier_tasks(run, lab, record.began), revisited=here)
 
 
 def _can_start_later(step: Step, record: Record) -> bool:

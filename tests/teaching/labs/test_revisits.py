@@ -149,6 +149,18 @@ def test_task_counts_the_work_that_an_earlier_one_did_not_need(two_tasks, is_pas
     assert ticks_in(learner.do("on")) == [KILLED]
 
 
+def test_work_in_an_earlier_task_is_no_change_since_the_step_after_it(client, home):
+    write_lab(home, TWO_TASKS.replace("---\n---\n", "---\n---\nkind: explain\ntitle: Read\n---\n---\n"))
+    learner = Learner(client)
+    learner.do("on")
+    learner.do("on")
+    learner.do("to", 0)
+    kill_scheduler(learner)
+    assert MOVED_ON not in learner.do("on")
+    learner.fault("kill", "controller-manager")
+    assert MOVED_ON in learner.column()
+
+
 def test_earlier_step_says_that_the_cluster_has_moved_on_or_gone_back(begin):
     run = begin("basics-pods")
     advance_to(run, "logs")
