@@ -4,7 +4,8 @@ from core.journal.events import Continued
 from core.models import JournalEntry, LabRun
 from core.teaching.attribution import authors
 from core.teaching.exercise_format.model.lab import Lab
-from core.teaching.exercise_format.steps import ActStep, Predict
+from core.teaching.exercise_format.steps import ActStep, Predict, Step
+from core.teaching.exercise_format.steps.act import has_cluster_goal
 from core.teaching.expressions.cel_context import Mark
 from core.teaching.runs import setup_runner
 from core.teaching.runs.records import Record, record_of
@@ -31,7 +32,7 @@ def has_moved_on(run: LabRun, lab: Lab) -> bool:
     current = lab.steps[run.step]
     judged = record_of(run.steps[current.id]).judged
     passed = judged if judged and not isinstance(current, Predict) else Mark(0, 0, 0)  # a verdict comes in a later step
-    done = (record for step, record in later if isinstance(step, ActStep) and record.has_work())
+    done = (record for step, record in later if _has_changed_cluster(step, record))
     if any((record.judged or record.began).seq >= passed.seq for record in done):
         return True
     if any(setup_runner.is_applied(run, step) for step, _ in later):
@@ -51,6 +52,12 @@ def after_earlier_tasks(run: LabRun, lab: Lab, *positions: Mark) -> Mark:
     tasks = [record_of(run.steps[step_id]) for step_id in earlier]
     passes = [task.judged for task in tasks if task.judged and task.has_work()]
     return max([*positions, *passes], key=lambda position: (position.seq, position.revision))
+
+
+def _has_changed_cluster(step: Step, record: Record) -> bool:
+    """A task that only asks for files has not, unless the solution's cluster came with them."""
+    is_supplied_task = isinstance(step, ActStep) and record.is_supplied
+    return record.has_work() and (has_cluster_goal(step) or is_supplied_task)
 
 
 def _is_gone(run: LabRun, record: Record) -> bool:

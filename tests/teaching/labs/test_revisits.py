@@ -161,6 +161,13 @@ def test_work_in_an_earlier_task_is_no_change_since_the_step_after_it(client, ho
     assert MOVED_ON in learner.column()
 
 
+def test_file_of_a_later_task_is_no_change_of_the_cluster(begin):
+    run = begin("basics-namespaces")
+    advance_to(run, "field")
+    run.learner.do("to", 2)
+    assert MOVED_ON not in run.learner.column
+
+
 def test_earlier_step_says_that_the_cluster_has_moved_on_or_gone_back(begin):
     run = begin("basics-pods")
     advance_to(run, "logs")

@@ -119,6 +119,11 @@ def has_file_goal(step: Step) -> bool:
     return isinstance(step, ActStep) and any(isinstance(goal, FileGoal) for goal in step.wants)
 
 
+def has_cluster_goal(step: Step) -> bool:
+    """Return whether a step has a goal other than a file in the home directory."""
+    return isinstance(step, ActStep) and not all(isinstance(goal, FileGoal) for goal in step.wants)
+
+
 def read_namespace(fields: Fields) -> str:
     """Read the field `namespace` of a step or a lab, or return "" if it is missing."""
     is_set, namespace = fields.has("namespace"), fields.take("namespace", str, "")

@@ -3,7 +3,7 @@
 import re
 
 from core.teaching.exercise_format.steps import ActStep
-from core.teaching.exercise_format.steps.act import has_file_goal
+from core.teaching.exercise_format.steps.act import has_cluster_goal, has_file_goal
 from tests.support.teaching.labs.detours import DetourRun
 
 MOVED_ON = "has changed since this step"
@@ -68,18 +68,21 @@ class RevisitingRun(DetourRun):
         super().do(action, answer)
         self.compare_page()
 
+    def is_undone_task(self, place: int) -> bool:
+        has_own_file = has_file_goal(self.steps[place]) and place in self.account.earned  # no restore removes it
+        return isinstance(self.steps[place], ActStep) and place >= self.done and not has_own_file
+
     def compare_page(self) -> None:
         column = self.learner.column
-        has_later_work = any(isinstance(step, ActStep) for step in self.steps[self.place + 1 : self.done])
-        has_own_file = has_file_goal(self.step) and self.place in self.account.earned  # no restore removes it
-        if isinstance(self.step, ActStep) and self.place >= self.done and not has_own_file:
+        has_later_work = any(has_cluster_goal(step) for step in self.steps[self.place + 1 : self.done])
+        if self.is_undone_task(self.place):
             assert ticks_in(column) == [], "a tick for something that was not done"
             assert not self.learner.is_passed, "a pass for something that was not done"
             assert 'id="step-result"' not in column, "the result of something that was not done"
         if has_later_work:
             assert MOVED_ON in column, "no notice that the cluster has moved on"
             assert self.learner.offers("on"), "a step that is done has no way on"
-        if any(isinstance(step, ActStep) for step in self.steps[self.done : self.place]):
+        if any(map(self.is_undone_task, range(self.place))):
             assert WENT_BACK in column, "no notice that the cluster lacks an earlier task"
         elif self.place < self.early_setup:
             notices = (MOVED_ON, CHANGED_LATER, WENT_BACK)
