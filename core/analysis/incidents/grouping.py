@@ -16,6 +16,7 @@ from core.analysis.incidents.changes import SLACK, Action, Change, ChangeLog
 from core.analysis.incidents.detection import failing
 from core.analysis.incidents.failures import Failures, failures_of
 from core.analysis.incidents.held_gaps import waiting_subjects
+from core.analysis.incidents.onsets import job_failed_since
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.incidents.requests import SERVICE, incoming
 from core.analysis.readmodel.cluster_view import ClusterView
@@ -158,11 +159,18 @@ def _incident(finder: CauseFinder, group: Group) -> Incident:
     trigger = next(filter(None, triggers), None)
     start = last.time if (last := trigger or known) else since
     healthy_at = None if start is None or origin == Origin.NEW else start - SLACK
+    since = _jobs_failed_since(view, problems) or since
     name = _id_of(min((cause, *cause.related), key=attrgetter("time", "id")).id if cause else group[0][1].root)
     is_recovering = known is not None and all(_is_recovering(finder, *each) for each in group)
     return Incident(
         tuple(problems), known, state, since, failures, name, origin, trigger, healthy_at, counted_from, is_recovering
     )
+
+
+def _jobs_failed_since(view: ClusterView, problems: Sequence[Problem]) -> float | None:
+    """A Job can run for a long time between the write that causes its failure and the failure."""
+    times = [job_failed_since(view, problem.subject) for problem in problems]
+    return min(filter(None, times)) if all(times) else None
 
 
 def _counted_from(log: ChangeLog, cause: Change | None, since: float | None) -> float:

@@ -7,18 +7,21 @@ from typing import Any, NamedTuple
 
 from core.analysis.incidents.changes import SLACK
 from core.analysis.incidents.deadlines import created, is_short, reported_counts
+from core.analysis.incidents.objects import JOBS
 from core.analysis.incidents.requests import BRIEF_SECONDS, SERVICE
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.history import Version, path_of
 from core.analysis.why.containers import reported
+from core.analysis.why.ownership import controlled_by
 from core.analysis.why.restarting import is_in_crash_loop
 from core.analysis.why.rollout import LOOPS, pods_of
-from core.analysis.why.subjects import UnknownSubject, address_of, subject_at
+from core.analysis.why.subjects import OBJECT, UnknownSubject, address_of, subject_at
 from core.journal.events import Outcome, RequestsCounted
 from core.journal.traffic import edges_of, is_troubled, newest_rows
 from core.kubernetes.kubelet.backoff import RESET_AFTER
-from core.lib.kube.objects import Obj, is_true, key_of
+from core.lib.kube.objects import Key, Obj, condition, is_true, key_of
 from core.lib.kube.pods import is_ready
+from core.lib.kube.times import parse_timestamp
 from core.models.fields import load_json
 from core.simulator.engine.history.past import Forgotten
 
@@ -194,6 +197,18 @@ def _versions(view: ClusterView, resource: str, obj: Obj) -> Iterator[Version]:
     yield from recent
     if recent and recent[-1].version > 1:
         yield from view.history.versions(path_of(resource, *key_of(obj)), VERSIONS_MAX)[len(recent) :]
+
+
+def job_failed_since(view: ClusterView, subject: str) -> float | None:
+    """Return when a failed Job had its first failed Pod, or else when it failed. None for any other subject."""
+    prefix = f"{OBJECT}/{JOBS}/"
+    job = view.objects.get(JOBS, *Key.parse(subject.removeprefix(prefix))) if subject.startswith(prefix) else None
+    if job is None or not is_true(job, "Failed"):
+        return None
+    ends = (each.ended for pod in controlled_by(view, "pods", job) for each in reported(pod))
+    stamps = [end.get("finishedAt") for end in ends if end.get("exitCode")]
+    stamps += ((condition(job, name) or {}).get("lastTransitionTime") for name in ("FailureTarget", "Failed"))
+    return min(map(parse_timestamp, filter(None, stamps)), default=None)
 
 
 def was_rolled_out(view: ClusterView, resource: str, workload: Obj, time: float) -> bool:

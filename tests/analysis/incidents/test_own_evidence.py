@@ -239,3 +239,17 @@ def test_the_report_of_a_node_lasts_until_its_restart_although_a_second_node_has
         pytest.approx([killed, restarted], abs=1.1),
         pytest.approx([second, last], abs=1.1),
     ], pane
+
+
+@pytest.mark.parametrize("restart_policy", ["Never", "OnFailure"])
+def test_the_time_in_which_a_job_still_ran_is_not_part_of_its_incident(restart_policy):
+    world = World(members=1, workers=1)
+    container = {"name": "report", "image": "busybox", "command": ["sh", "-c", "sleep 100; exit 1"]}
+    template = {"spec": {"containers": [container], "restartPolicy": restart_policy}}
+    job = {"metadata": {"name": "report"}, "spec": {"backoffLimit": 0, "template": template}}
+    world.run(10)
+    began = world.now
+    world.api("create", "jobs.batch", "default", body=job)
+    world.run(130)
+    (incident,) = incidents(view_of(world))
+    assert 100 <= incident.since - began <= 110
