@@ -309,6 +309,7 @@ def _for_pane(view: ClusterView, incident: Incident, may_work: bool) -> dict[str
         "key": key,
         "trigger_text": story.trigger,
         "is_new": incident.origin == Origin.NEW,
+        "steps_title": tr("Why it failed") if incident.is_recovering else tr("Why it fails"),
         "has_worked": incident.origin != Origin.NEW or has_succeeded(view, service),
         "duration": "" if incident.since is None else span(max(0.0, view.now - incident.since)),
         "failing_since": failures and _on_clock(view, failures.start),

@@ -196,6 +196,14 @@ def test_no_request_fails_before_its_cause():
     assert incident.failures.start >= killed
 
 
+def test_a_recovery_is_explained_in_the_past_tense():
+    page = Dashboard(web_cluster())
+    page.do("kill node/worker-1")
+    assert "Why it fails" in pane_of(page.after(15))
+    page.do("restart node/worker-1")
+    assert "Why it failed" in pane_of(page.after(1))
+
+
 def test_a_recovery_offers_no_fix():
     page = with_stale_rules(web_cluster())
     page.do("restart kube-proxy/worker-1")
