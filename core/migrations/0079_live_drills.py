@@ -42,7 +42,7 @@ class Migration(migrations.Migration):
             field=models.JSONField(
                 blank=True,
                 default=dict,
-                help_text="login of a member of the staff → wall-clock time until which they follow",
+                help_text="cluster ID/login of a member of the staff → wall-clock time until which they follow",
             ),
         ),
         migrations.AddField(

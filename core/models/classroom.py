@@ -216,7 +216,9 @@ class Enrollment(models.Model):
         null=True, help_text="wall-clock time at which a page told the person who can read their commands"
     )
     followers = JSONField(
-        default=dict, blank=True, help_text="login of a member of the staff → wall-clock time until which they follow"
+        default=dict,
+        blank=True,
+        help_text="cluster ID/login of a member of the staff → wall-clock time until which they follow",
     )
 
     class Meta:

@@ -62,23 +62,24 @@ def workplace_in(cluster_id: int, enrollment: Enrollment) -> Workplace | None:
     return None
 
 
-def record_follower(enrollment: Enrollment, login: str) -> None:
-    """Note that a member of the staff is following. The login is empty on a server without logins."""
-    now = WallClock().wall()
-    if enrollment.followers.get(login, 0) > now + FOLLOWING_SECONDS / 2:
+def record_follower(enrollment: Enrollment, cluster_id: int, login: str) -> None:
+    """Note that a member of the staff is following in a cluster. The login is empty on a server without logins."""
+    now, follower = WallClock().wall(), f"{cluster_id}/{login}"
+    if enrollment.followers.get(follower, 0) > now + FOLLOWING_SECONDS / 2:
         return
     row = Enrollment.objects.filter(pk=enrollment.pk)
     with turn(), transaction.atomic():
         for stored in row.select_for_update().values_list("followers", flat=True):
-            others = {name: stored[name] for name in current_followers(stored, now)}
-            row.update(followers=others | {login: now + FOLLOWING_SECONDS})
-            if login not in others:
+            others = {name: until for name, until in stored.items() if until > now}
+            row.update(followers=others | {follower: now + FOLLOWING_SECONDS})
+            if follower not in others:
                 announce_change(enrollment.course)
 
 
-def current_followers(followers: dict[str, float], now: float) -> list[str]:
-    """Return the logins in `Enrollment.followers` that are following at this time."""
-    return sorted(login for login, until in followers.items() if until > now)
+def current_followers(followers: dict[str, float], now: float, cluster_id: int) -> list[str]:
+    """Return the logins in `Enrollment.followers` that are following in a cluster, or in any if its ID is 0."""
+    current = (name.partition("/") for name, until in followers.items() if until > now)
+    return sorted({login for followed, _, login in current if not cluster_id or followed == str(cluster_id)})
 
 
 def _works(enrollment: Enrollment) -> QuerySet[AssignmentWork]:

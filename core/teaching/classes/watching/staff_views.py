@@ -46,7 +46,7 @@ def follow(request: HtmxHttpRequest, code: str, number: int) -> HttpResponse:
     }
     if workplace:
         user = visitor_of(request).user
-        following.record_follower(student, user.get_username() if user else "")
+        following.record_follower(student, workplace.cluster.pk, user.get_username() if user else "")
         context["commands"] = _followed_commands(workplace, student, is_masked=context["is_assistant"])[::-1]
         asking = {(each.enrollment_id, each.cluster_id) for each in open_requests(course)}
         context["asks_for_help"] = (student.pk, workplace.cluster.pk) in asking

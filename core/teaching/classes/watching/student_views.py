@@ -39,7 +39,7 @@ def status(request: HttpRequest, code: str) -> HttpResponse:
     asked = _open_request(student)
     context = {
         "address": request.get_full_path(),
-        "followers": following.current_followers(student.followers, WallClock().wall()),
+        "followers": following.current_followers(student.followers, WallClock().wall(), cluster_id),
         "projection": asked,
         "workplace": following.workplace_in(asked.cluster_id, student) if asked else None,
         "cluster_id": cluster_id,

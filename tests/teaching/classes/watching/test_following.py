@@ -156,6 +156,16 @@ def test_the_student_sees_who_is_following_now(work, wall_clock):
     assert "grace" not in status
 
 
+def test_only_the_followed_cluster_shows_who_is_following(work):
+    lab, homework = Cluster.objects.get(), work.work_elsewhere()
+    status = work.status.partition("?")[0]
+    work.teacher.get(f"{work.address}follow/?cluster={lab.pk}")
+    assert "following" not in work.browser.get(f"{status}?cluster={homework.pk}").text
+    work.teacher.get(f"{work.address}follow/?cluster={homework.pk}")
+    for address in (f"{status}?cluster={lab.pk}", f"{status}?cluster={homework.pk}", status):
+        assert work.browser.get(address).text.count("grace is following") == 1
+
+
 @pytest.mark.soak
 def test_an_open_page_is_notified_of_a_follower_and_of_a_request(work, wall_clock):
     key = PageKey(Cluster.objects.get().pk, AssignmentWork.objects.get().pk)

@@ -87,13 +87,13 @@ def read_versions(keys: Collection[PageKey], wall: float) -> dict[PageKey, dict[
             parts["word"] = _only(work, WORD), work["classroom__mirrored"] == key.work_id
             parts["ballot"] = polls.get(work["classroom__course"]), votes.get(work["enrollment"])
             parts["invitation"] = work["invited"]
-            parts["watching"] = _watching(work, projections.get(work["classroom__course"]), wall)
+            parts["watching"] = _watching(work, key.cluster_id, projections.get(work["classroom__course"]), wall)
         if member := members.get(key.member_id):
             step |= _only(member, ("live_drill__state", "enrollment__word"))
             parts["team"] = _only(member, TEAM)
             parts["ballot"] = polls.get(member["live_drill__course"]), votes.get(member["enrollment"])
             parts["invitation"] = member["invited"]
-            parts["watching"] = _watching(member, projections.get(member["live_drill__course"]), wall)
+            parts["watching"] = _watching(member, key.cluster_id, projections.get(member["live_drill__course"]), wall)
             parts["commands"] = commands.get(key.cluster_id, {})
         versions[key] = parts
     return versions
@@ -105,12 +105,12 @@ def _timer(task: Row) -> tuple[object, ...]:
     return task["exam__ended"], task["exam__is_paused"], round(task["exam__deadline"] - stopped)
 
 
-def _watching(student: Row, projection: Row | None, wall: float) -> tuple[object, ...]:
-    """Who is following the student, and any request to project the terminal."""
+def _watching(student: Row, cluster_id: int, projection: Row | None, wall: float) -> tuple[object, ...]:
+    """Who is following the student in this cluster, and any request to project the terminal."""
     is_asked = (
         projection and projection["enrollment"] == student["enrollment"] and is_valid(projection["requested"], wall)
     )
-    return current_followers(student["enrollment__followers"], wall), projection if is_asked else None
+    return current_followers(student["enrollment__followers"], wall, cluster_id), projection if is_asked else None
 
 
 def _command_totals() -> QuerySet[Any]:
