@@ -61,6 +61,7 @@ class Gap:
     missing    the keys of the Pods that wait, or that have no endpoint or rule yet; for a node, the keys of taints
     stale      the keys of what must go or be replaced; the IP address of an endpoint whose Pod is unknown
     old_ports  the target ports that the endpoints or the rules still have
+    lacks_port  the rules do not forward one of the Service's addresses and ports
     held_by    why the loop cannot work; None while it works, and if an exercise hides anything
     """
 
@@ -76,6 +77,7 @@ class Gap:
     missing: tuple[str, ...] = ()
     stale: tuple[str, ...] = ()
     old_ports: tuple[OldPort, ...] = ()
+    lacks_port: bool = False
     reason: Reason = Reason.COUNT
     held_by: Unavailability | None = None
 

@@ -31,6 +31,7 @@ ENDPOINT = re.compile(r"^-A KUBE-SEP-.* --to-destination ([\d.]+:\d+)")
 SERVICE_PORT = re.compile(r' -p (\w+) -m comment --comment "[^":]+:?([^"]*)"')  # its protocol and its name
 TARGET_PORT = re.compile(r"KUBE-SEP-\w+|(?<=\d):\d+(?=\"|$)")  # the name of an endpoint's chain is a hash of its port
 PROXY_PORT = re.compile(r" --to-ports (\d+)$")
+ENTRY = re.compile(r"(?: -d (\S+))? -p (\w+) .* --dport (\d+) -j (?!REJECT|DROP|ACCEPT)")  # address, protocol and port
 
 
 class ServiceRules(NamedTuple):
@@ -43,6 +44,16 @@ class ServiceRules(NamedTuple):
     def addresses(self) -> frozenset[str]:
         """The IP addresses of the endpoints."""
         return frozenset(address for address, _ in self.targets)
+
+    @property
+    def entries(self) -> set[tuple[str, ...]]:
+        """The addresses, protocols and ports that are forwarded. A node port has no address."""
+        return {found.groups("") for line in self.lines if (found := ENTRY.search(line))}
+
+    @property
+    def drops(self) -> set[str]:
+        """The rules that reject or drop connections."""
+        return {line for line in self.lines if line.endswith((iptables.REJECT, iptables.DROP))}
 
 
 Table = Mapping[str, ServiceRules]
@@ -180,6 +191,7 @@ def _gap(
         missing=tuple(sorted(names.get(address, address) for address in missing)),
         stale=tuple(sorted(names.get(address, address) for address in stale)),
         old_ports=old_ports,
+        lacks_port=bool(desired.entries - actual.entries or actual.drops - desired.drops),
         reason=reason,
     )
 

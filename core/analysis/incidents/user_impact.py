@@ -106,7 +106,7 @@ def _misroutes(view: ClusterView, gap: Gap) -> bool:
     if gap.stale:
         return not stale_pods_run(view, gap)
     if gap.reason is Reason.SETTINGS:
-        return gap.kind is GapKind.RULES or _has_unserved_port(view, gap.key)
+        return gap.lacks_port if gap.kind is GapKind.RULES else _has_unserved_port(view, gap.key)
     return gap.desired > 0 and gap.actual == 0
 
 

@@ -166,6 +166,25 @@ def test_the_past_claims_nothing_about_rules():
     assert story.would_not_happen.endswith("Past rules are not recorded.")
 
 
+@pytest.mark.parametrize(
+    ("spec", "can_fail"),
+    [
+        ({"sessionAffinity": "ClientIP"}, False),
+        ({"ports": [{"name": "renamed", "port": 80}]}, False),
+        ({"ports": [{"name": "http", "port": 8080, "targetPort": 80}]}, True),
+        ({"externalIPs": ["192.0.2.7"]}, True),
+    ],
+)
+def test_old_rules_affect_users_only_if_they_lack_an_address_or_port_of_the_service(spec, can_fail):
+    inject(world := without_users(), PROXY)
+    world.patch("services", "default", "web", {"spec": spec})
+    world.run(5)
+    story = only_story(view_of(world))
+    assert story.undone
+    assert ("can fail" in story.user_impact) == can_fail
+    assert story.still_works.startswith("The application still serves") != can_fail
+
+
 def test_a_machine_that_is_off_affects_users_until_its_endpoints_are_removed():
     inject(world := without_users(), MACHINE)
     story = only_story(view_of(world))
