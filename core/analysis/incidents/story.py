@@ -15,6 +15,7 @@ from core.analysis.incidents.undone_work import effects, undone_work
 from core.analysis.incidents.user_impact import (
     harm_to_users,
     has_unknown_rules,
+    reasons_text,
     recovery_text,
     requests_text,
     still_working,
@@ -75,6 +76,7 @@ class Story:
     would_not_happen  what stops without that part, if nothing is undone yet
     user_impact      how that part affects users; if it does not, `still_works` has the text
     failed_percent   of the current requests to the first subject; the title has the same figure
+    reasons          why requests fail, if they do so for several reasons; the counts include all of them
     focus            the subjects that the diagram shows
     commands         show the same on a real cluster
     """
@@ -95,6 +97,7 @@ class Story:
     undone: tuple[StoryStep, ...] = ()
     would_not_happen: str = ""
     user_impact: str = ""
+    reasons: str = ""
 
     def as_chain(self, now: float) -> Chain:
         """Return the steps in the form of an explanation, at the cluster time `now`."""
@@ -140,6 +143,7 @@ def story_of(view: ClusterView, incident: Incident) -> Story:
         undone=tuple(StoryStep(*each[:3]) for each in undone),
         would_not_happen="" if undone else _would_not_happen(view, incident),
         user_impact=harm_to_users(view, incident),
+        reasons=reasons_text(view, incident),
     )
 
 

@@ -14,6 +14,7 @@ from core.analysis.incidents.overload import overload_clauses
 from core.analysis.incidents.problem import Problem, Source
 from core.analysis.incidents.requests import incoming
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.why import failure_reasons
 from core.analysis.why.answer import Answer, Clause, Next, Verdict, fails
 from core.analysis.why.endpoints import NO_ENDPOINT
 from core.analysis.why.floods import OVERLOADED
@@ -118,11 +119,22 @@ def _overload(view: ClusterView, incident: Incident, explanations: list[list[Ste
         if clauses := list(overload_clauses(view, incident, service)):
             advice = tr("Raise the CPU limit, add replicas, or reduce the load.")
             sections = [Section("", clauses, tuple(autoscaler_check(view, service)), is_root=True, advice=advice)]
+            sections = _with_lost_requests(view, service, sections)
             if first and first[0].address != service.address:
                 text = tr("{name} depends on {other}, so it is affected too", name=first[0].name, other=service.name)
                 sections.append(Section("", [fails(text, first[0].address)], is_root=True))
             return [*_lost_pods(incident, service, explanations), *sections]
     return []
+
+
+def _with_lost_requests(view: ClusterView, service: Subject, overload: list[Section]) -> list[Section]:
+    """Add the endpoint that has no running Pod. It comes first if most of the failed requests went there."""
+    reasons = failure_reasons.reasons_of(view, str(service.key))
+    if failure_reasons.NO_RUNNING_POD not in reasons:
+        return overload
+    advice = tr("Requests to an endpoint without a running Pod fail even with more CPU.")
+    lost = Section("", failure_reasons.lost_clauses(view, str(service.key)), is_root=True, advice=advice)
+    return [lost, *overload] if reasons[0] == failure_reasons.NO_RUNNING_POD else [*overload, lost]
 
 
 def _lost_pods(incident: Incident, service: Subject, explanations: list[list[Step]]) -> list[Section]:

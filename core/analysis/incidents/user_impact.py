@@ -14,7 +14,7 @@ from core.analysis.incidents.undone_work import effect_kind, short_name, unavail
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.calls import pods_in
 from core.analysis.references.model import Field
-from core.analysis.why import old_ports
+from core.analysis.why import failure_reasons, old_ports
 from core.analysis.why.containers import reported
 from core.analysis.why.endpoints import served_services
 from core.analysis.why.formatting import short_list
@@ -68,6 +68,12 @@ def harm_to_users(view: ClusterView, incident: Incident) -> str:
             "Requests to {services} can fail, because some do not reach a running Pod.", services=short_list(exposed)
         )
     return ""
+
+
+def reasons_text(view: ClusterView, incident: Incident) -> str:
+    """Name the reasons for which the requests to a Service of the incident fail, if there are several."""
+    services = (each.subject.removeprefix("service/") for each in incident.problems if _is_about_service(each))
+    return next(filter(None, (failure_reasons.several_reasons(view, key) for key in services)), "")
 
 
 def _is_about_service(problem: Problem) -> bool:

@@ -72,17 +72,22 @@ class Server(NamedTuple):
         return self.is_overloaded and self.usage.workers > 0 and self.usage.arrivals > 0 and has_spare_cpu
 
 
-def busiest(view: View, pods: Iterable[Obj]) -> Server | None:
-    """Return the Pod that is furthest beyond its capacity, or None if there are no samples."""
+def servers(view: View, pods: Iterable[Obj]) -> Iterator[Server]:
+    """Yield the newest sample of each Pod that has one."""
     nodes = {str(key_of(pod)): node_of(pod) for pod in pods if node_of(pod)}
-    servers = (
+    return (
         Server(row, past.event)
         for node in sorted(set(nodes.values()))[:NODES_MAX]
         for past in view.journal(UsageSampled, most=1, node=node)
         for row in past.event.pods
         if row.pod in nodes
     )
-    return max(servers, key=lambda each: (each.usage.refused, each.usage.wait, each.usage.throttled), default=None)
+
+
+def busiest(view: View, pods: Iterable[Obj]) -> Server | None:
+    """Return the Pod that is furthest beyond its capacity, or None if there are no samples."""
+    found = servers(view, pods)
+    return max(found, key=lambda each: (each.usage.refused, each.usage.wait, each.usage.throttled), default=None)
 
 
 def last_overloaded(view: View, pods: Iterable[Obj]) -> Server | None:
@@ -90,8 +95,8 @@ def last_overloaded(view: View, pods: Iterable[Obj]) -> Server | None:
     newest = sorted(filter(node_of, pods), key=lambda pod: pod["metadata"].get("creationTimestamp", ""), reverse=True)
     for pod in newest[:NODES_MAX]:
         for past in _samples(view, node_of(pod)):
-            servers = (Server(row, past.event) for row in past.event.pods if row.pod == str(key_of(pod)))
-            if server := next((each for each in servers if each.is_overloaded and each.usage.arrivals), None):
+            rows = (Server(row, past.event) for row in past.event.pods if row.pod == str(key_of(pod)))
+            if server := next((each for each in rows if each.is_overloaded and each.usage.arrivals), None):
                 return server
             if past.age > BEFORE_EXIT:
                 break

@@ -5,12 +5,13 @@ from math import ceil
 
 from core.analysis.references.calls import LOOKUP_REASONS, pods_in
 from core.analysis.references.model import Field
-from core.analysis.why import kept_connections, request_examples, request_paths, routing, saturation
+from core.analysis.why import failure_reasons, kept_connections, request_examples, request_paths, routing, saturation
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, holds
 from core.analysis.why.autoscaler import next_check
 from core.analysis.why.calls import logins
 from core.analysis.why.calls.lookups import with_obstacle
 from core.analysis.why.calls.question import calls_from, calls_to, explain_fully, explain_served, results
+from core.analysis.why.failure_reasons import NO_RUNNING_POD
 from core.analysis.why.held_work import can_happen
 from core.analysis.why.saturation import Server
 from core.analysis.why.subjects import Subject, address_of
@@ -53,12 +54,19 @@ def why(view: View, service: Subject) -> Answer | None:
     recorded = explain_fully(view, [*(call for call in failures if not call.policy), *own])
     recorded = recorded or routing.misrouted_requests(view, service) or answer(symptom)
     causes += [*kept_connections.unreachable(connections), *uneven, *lookups]
-    is_explained = total.policy or lookups or (uneven and server is not None and server.lacks_cpu)
+    reasons = failure_reasons.reasons_of(view, str(service.key))
+    is_mostly_lost = len(reasons) > 1 and reasons[0] == NO_RUNNING_POD
+    misrouted = routing.misrouted_requests(view, service) if is_mostly_lost else None
+    recorded = misrouted or recorded
+    is_explained = total.policy or lookups or misrouted or (uneven and server is not None and server.lacks_cpu)
     further = [] if is_explained else _further_cause(view, service, pods, server, total)
     if not further:
-        causes += recorded.clauses
+        is_first = misrouted is not None and not recorded.because  # `because` continues from the last clause
+        causes = [*recorded.clauses, *causes] if is_first else [*causes, *recorded.clauses]
         causes = causes or _own_behavior(view, service, pods, failures, is_failing=symptom is FAILING)
         further = [] if causes else [*_unready(pods)]
+    elif NO_RUNNING_POD in reasons:
+        causes += (each for each in failure_reasons.lost_clauses(view, str(service.key)) if each not in further)
     because = further[0].evidence.subject if further else recorded.because
     steps = [*causes, *further] or results(view, failures[:1])
     found = answer(
@@ -104,7 +112,9 @@ def _figures(view: View, service: Subject, total: EdgeCount) -> Clause:
     if not total.failed:
         return holds(tr("Requests to {name} take {time} on average", name=name, time=time), *evidence)
     percent = view.recent_traffic.failed_percent(str(service.key))
-    return fails(tr("{percent} % of the recent requests to {name} failed", percent=percent, name=name), *evidence)
+    figures = fails(tr("{percent} % of the recent requests to {name} failed", percent=percent, name=name), *evidence)
+    reasons = failure_reasons.several_reasons(view, str(service.key))
+    return figures._replace(text=f"{figures.text} {reasons}") if reasons else figures
 
 
 def added_load(

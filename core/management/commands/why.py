@@ -200,6 +200,8 @@ def _story_lines(view: ClusterView, incident: Incident) -> Iterator[str]:
         yield f"  What stops working: {story.would_not_happen}"
     if story.user_impact and story.user_impact != f"{story.title}.":
         yield f"  Users: {story.user_impact}"
+    if story.reasons:
+        yield f"  {story.reasons}"
     if story.still_works:
         yield f"  {story.still_works}"
     yield from (f"  → {each.seen_from(view.now).sentence}" for each in story.next)

@@ -303,6 +303,7 @@ def _for_pane(view: ClusterView, incident: Incident, may_work: bool) -> dict[str
         **_beginning(view, incident),
         **{name: getattr(story, name) for name in ("title", "summary", "advice", "still_works", "commands")},
         "undone": [_undone(each) for each in story.undone],
+        "reasons": story.reasons,
         "would_not_happen": story.would_not_happen,
         "user_impact": "" if story.user_impact == f"{story.title}." else story.user_impact,
         "id": incident.id,

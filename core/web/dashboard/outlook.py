@@ -13,7 +13,7 @@ from core.analysis.incidents.story import story_of
 from core.analysis.incidents.tones import tones_of
 from core.analysis.incidents.typed_call import last_failure
 from core.analysis.incidents.undone_work import effects, undone_work
-from core.analysis.incidents.user_impact import harm_to_users, is_harmless, is_machine_down, recovery_text
+from core.analysis.incidents.user_impact import harm_to_users, is_harmless, is_machine_down, reasons_text, recovery_text
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.isolation import isolating
 from core.analysis.why.answer import Verdict
@@ -80,7 +80,8 @@ def _with_consequences(view: ClusterView, incident: Incident, first: Problem, ou
     if consequences and not harm and is_harmless(view, incident):
         harm = tr("Users are not affected.")
     detail = outlook.detail if has_own_detail or not consequences else ""
-    return replace(outlook, detail=" ".join(filter(None, (detail, *consequences, harm))))
+    sentences = detail, *consequences, harm, reasons_text(view, incident)
+    return replace(outlook, detail=" ".join(filter(None, sentences)))
 
 
 def _of_requests(view: ClusterView, incident: Incident, outlook: Outlook) -> Outlook:
