@@ -47,8 +47,8 @@ def was_correct(step: Step, record: Mapping[str, Any]) -> bool:
         return given is not None and step.question.answer.is_met(given, record["truth"]["value"])
     if not has_passed(record):
         return False
-    has_answer_key = isinstance(step, Arrange | Write) and _has_known_answer(step, record)
-    if has_answer_key and record.get("first") is not None:  # a regrade can change the key
+    can_judge_first = _has_known_answer(step, record) and record.get("first") is not None
+    if isinstance(step, Arrange | Write) and can_judge_first:  # a regrade can change their answer key
         return step.accepts(record["first"])
     if record.get("was_first_correct") is not None:
         return bool(record["was_first_correct"])
