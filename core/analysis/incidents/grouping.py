@@ -159,7 +159,8 @@ def _incident(finder: CauseFinder, group: Group) -> Incident:
     trigger = next(filter(None, triggers), None)
     start = last.time if (last := trigger or known) else since
     healthy_at = None if start is None or origin == Origin.NEW else start - SLACK
-    since = _jobs_failed_since(view, problems) or since
+    if failed_since := _jobs_failed_since(view, problems):
+        since = max(failed_since, known.time) if known else failed_since
     name = _id_of(min((cause, *cause.related), key=attrgetter("time", "id")).id if cause else group[0][1].root)
     is_recovering = known is not None and all(_is_recovering(finder, *each) for each in group)
     return Incident(

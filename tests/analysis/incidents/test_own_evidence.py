@@ -261,3 +261,18 @@ def test_the_time_in_which_a_job_still_ran_is_not_part_of_its_incident(restart_p
     world.run(130)
     (incident,) = incidents(view_of(world))
     assert 100 <= incident.since - began <= 110
+
+
+def test_a_job_does_not_fail_before_the_change_of_its_deadline():
+    world = World(members=1, workers=1)
+    container = {"name": "report", "image": "busybox", "command": ["sh", "-c", "trap exit TERM; sleep 600 & wait"]}
+    template = {"spec": {"containers": [container], "restartPolicy": "Never"}}
+    world.run(10)
+    world.api("create", "jobs.batch", "default", body={"metadata": {"name": "report"}, "spec": {"template": template}})
+    world.run(45.5)
+    changed = world.now
+    world.patch("jobs.batch", "default", "report", {"spec": {"activeDeadlineSeconds": 1}})
+    world.run(40)
+    (incident,) = incidents(view_of(world))
+    assert incident.cause.time == pytest.approx(changed, abs=0.1)
+    assert incident.since >= incident.cause.time
