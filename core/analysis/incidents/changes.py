@@ -19,12 +19,12 @@ from core.journal.effects import Decoder
 from core.journal.events import Effect, Intervened, Written
 from core.journal.sentences import actor_name, sentence
 from core.kubernetes.apiserver.store.watchcache import place_of
-from core.kubernetes.controllers.workloads.deployment.revisions import REVISION
 from core.kubernetes.runtime.node_edits import edits_on
 from core.kubernetes.runtime.records import FileEdit
 from core.lib.kube.objects import Key, Obj, is_deleting
 from core.lib.kube.pods import node_of
 from core.lib.kube.resources import CHATTER
+from core.lib.kube.wellknown import REVISION
 from core.lib.language import tr
 from core.models import LOAD, Revision
 from core.models.prepared import prepared

@@ -3,28 +3,17 @@
 from typing import Any
 
 from core.lib.kube.objects import Obj, clone
-from core.lib.kube.pods import containers_of
-from core.lib.kube.storage import BOUND_BY_CONTROLLER, PROVISIONERS
+from core.lib.kube.pods import TEMPLATE_HASH, containers_of
+from core.lib.kube.storage import BIND_COMPLETED, BOUND_BY_CONTROLLER, PROVISIONED_BY, PROVISIONERS, SELECTED_NODE
 from core.lib.kube.taints import OUT_OF_SERVICE
-from core.lib.kube.wellknown import RESTARTED
+from core.lib.kube.wellknown import DESIRED_REPLICAS, JOB_NAME, JOB_UID, LAST_APPLIED, MAX_REPLICAS, RESTARTED, REVISION
 
 ADDED_KEYS = (
-    "batch.kubernetes.io/controller-uid",
-    "batch.kubernetes.io/cronjob-",
-    "batch.kubernetes.io/job-",
-    "controller-uid",
-    "deployment.kubernetes.io/desired-replicas",
-    "deployment.kubernetes.io/max-replicas",
-    "deployment.kubernetes.io/revision",
+    LAST_APPLIED,
+    *(REVISION, DESIRED_REPLICAS, MAX_REPLICAS, TEMPLATE_HASH),
     "deprecated.daemonset.",
-    "job-name",
-    "kubectl.kubernetes.io/last-applied",
-    "pod-template-hash",
-    "pv.kubernetes.io/bind-completed",
-    "pv.kubernetes.io/bound-by-controller",
-    "pv.kubernetes.io/provisioned-by",
-    "volume.kubernetes.io/selected-node",
-    *PROVISIONERS,
+    *(*JOB_UID, *JOB_NAME, "batch.kubernetes.io/job-", "batch.kubernetes.io/cronjob-"),
+    *(BIND_COMPLETED, BOUND_BY_CONTROLLER, PROVISIONED_BY, SELECTED_NODE, *PROVISIONERS),
 )
 """Prefixes of the labels and annotations that kubectl and the controllers set."""
 ADDED_FINALIZERS = ("kubernetes.io/", "service.kubernetes.io/", "external-provisioner.", "external-attacher/")

@@ -7,8 +7,8 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.inputs import PODS, Inputs, workload_selector
 from core.analysis.references.model import Address, Kind, Reference
 from core.analysis.references.table import TABLE, references_of
-from core.kubernetes.controllers.workloads.deployment.revisions import REVISION
 from core.lib.kube.objects import Obj, annotations_of, controller_of, is_deleting, key_of, labels_of
+from core.lib.kube.wellknown import REVISION
 from core.web.dashboard.application.objects import matching, path_patterns
 
 KINDS = [kind for kind in TABLE if kind != Kind.HOST]  # that is an assumed call

@@ -4,7 +4,6 @@ import re
 from collections.abc import Callable
 from typing import Any
 
-from core.kubernetes.controllers.workloads.deployment.revisions import REVISION
 from core.lib.kube.events import failed_creation
 from core.lib.kube.objects import Obj, annotations_of, condition, controller_of, is_deleting, key_of, labels_of
 from core.lib.kube.pods import is_finished, is_ready
@@ -12,6 +11,7 @@ from core.lib.kube.podsummary import summary
 from core.lib.kube.resources import REGISTRY
 from core.lib.kube.selectors import matches
 from core.lib.kube.storage import claims_of
+from core.lib.kube.wellknown import REVISION
 from core.lib.language import noted
 from core.lib.language.notes import Mould
 from core.teaching.expressions.compiling import RESOURCES

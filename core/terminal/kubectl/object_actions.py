@@ -9,13 +9,13 @@ from typing import Any, NamedTuple
 
 from core.kubernetes.controllers.workloads import history
 from core.kubernetes.controllers.workloads.deployment.newset import HASH_LABEL
-from core.kubernetes.controllers.workloads.deployment.revisions import OWN_ANNOTATIONS, REVISION
+from core.kubernetes.controllers.workloads.deployment.revisions import OWN_ANNOTATIONS
 from core.lib.kube.errors import BadRequest, Conflict, NotFound
 from core.lib.kube.objects import Obj, annotations_of, controller_of, labels_of
 from core.lib.kube.requests import PatchType
 from core.lib.kube.resources import Resource
 from core.lib.kube.times import timestamp
-from core.lib.kube.wellknown import RESTARTED
+from core.lib.kube.wellknown import RESTARTED, REVISION
 from core.lib.language import marked, tr
 from core.terminal.kubectl.client import Client
 from core.terminal.kubectl.target import Target

@@ -24,7 +24,6 @@ from core.analysis.readmodel.pod_states import dots_of, queue_of, tone_of
 from core.analysis.references.names import routes_of, used_by
 from core.kubernetes.client.leaderelection import NAMESPACE
 from core.kubernetes.controllers.cluster.rootca import NAME as ROOT_CA
-from core.kubernetes.controllers.workloads.deployment.revisions import REVISION
 from core.kubernetes.controllers.workloads.history import HASH_LABEL, revision_data
 from core.lib.kube import unreadable
 from core.lib.kube.definitions import VERSION
@@ -43,7 +42,7 @@ from core.lib.kube.storage import phase_of as volume_phase
 from core.lib.kube.taints import taints_of
 from core.lib.kube.times import parse_timestamp
 from core.lib.kube.unknown_images import UNKNOWN_IMAGE
-from core.lib.kube.wellknown import NODE_LEASES, SERVICE_NAME, ZONE
+from core.lib.kube.wellknown import NODE_LEASES, REVISION, SERVICE_NAME, ZONE
 from core.simulator.faults import ELECTING
 from core.web.dashboard.feed.custom import custom_object, custom_owner, is_custom, is_custom_kind, node_pool
 from core.web.dashboard.feed.placeholders import placeholder

@@ -3,11 +3,11 @@ commands."""
 
 from dataclasses import dataclass
 
-from core.kubernetes.controllers.workloads.deployment.revisions import REVISION
 from core.lib.apimachinery import customscale
 from core.lib.kube.customresources import CustomResource
 from core.lib.kube.objects import Obj, annotations_of
 from core.lib.kube.resources import Resource, find_by_kind
+from core.lib.kube.wellknown import REVISION
 from core.terminal.kubectl.object_actions import DEPLOYMENTS, ROLLED_OUT
 from core.terminal.kubectl.target import Target
 

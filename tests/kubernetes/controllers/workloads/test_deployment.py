@@ -3,10 +3,9 @@
 import pytest
 
 from core.kubernetes.controllers.workloads.deployment.newset import HASH_LABEL, find_new_replica_set
-from core.kubernetes.controllers.workloads.deployment.revisions import REVISION
-from core.kubernetes.controllers.workloads.deployment.sizes import DESIRED, MAXIMUM
 from core.lib.kube.objects import annotations_of, labels_of
 from core.lib.kube.requests import PatchType
+from core.lib.kube.wellknown import DESIRED_REPLICAS, MAX_REPLICAS, REVISION
 from tests.support.kubernetes.controllers.stage import deployment, template
 from tests.support.soak import in_soak
 
@@ -35,7 +34,7 @@ def test_a_deployment_makes_one_replica_set_with_the_hash_of_its_template(stage)
     digest = labels_of(replica_set)[HASH_LABEL]
     assert replica_set["metadata"]["name"] == f"web-{digest}"
     assert replica_set["spec"]["selector"]["matchLabels"] == {"app": "web", HASH_LABEL: digest}
-    assert annotations_of(replica_set) == {DESIRED: "3", MAXIMUM: "4", REVISION: "1"}
+    assert annotations_of(replica_set) == {DESIRED_REPLICAS: "3", MAX_REPLICAS: "4", REVISION: "1"}
     assert annotations_of(stage.get(DEPLOYMENTS, "default", "web"))[REVISION] == "1"
     assert stage.events_of("Deployment") == [f"Scaled up replica set web-{digest} from 0 to 3"]
 

@@ -8,7 +8,6 @@ from collections.abc import Iterable
 
 from core.kubernetes.controllers.workloads.deployment import progress
 from core.kubernetes.controllers.workloads.deployment.revisions import (
-    REVISION,
     copied_annotations,
     next_revision,
     set_deployment_revision,
@@ -23,6 +22,7 @@ from core.lib.kube.names import template_hash
 from core.lib.kube.numbers import following
 from core.lib.kube.objects import Obj, controller_of, owner_reference
 from core.lib.kube.pods import with_current_account
+from core.lib.kube.wellknown import REVISION
 
 HASH_LABEL = "pod-template-hash"
 

@@ -7,14 +7,13 @@ next number, and keeps its earlier numbers in the `revision-history` annotation.
 from core.kubernetes.client.calls import delete_request
 from core.kubernetes.controllers.workloads.deployment import progress
 from core.kubernetes.controllers.workloads.deployment.rollout import Rollout
-from core.kubernetes.controllers.workloads.deployment.sizes import DESIRED, MAXIMUM, by_age
+from core.kubernetes.controllers.workloads.deployment.sizes import by_age
 from core.kubernetes.controllers.workloads.deployment.status import note_progress
 from core.kubernetes.controllers.workloads.replicas import replicas_of
 from core.lib.kube.numbers import count, saturated
 from core.lib.kube.objects import Obj, annotations_of, condition, is_deleting
-from core.lib.kube.wellknown import LAST_APPLIED
+from core.lib.kube.wellknown import DESIRED_REPLICAS, LAST_APPLIED, MAX_REPLICAS, REVISION
 
-REVISION = "deployment.kubernetes.io/revision"
 REVISION_HISTORY = "deployment.kubernetes.io/revision-history"
 HISTORY_MAX = 2000  # characters of the revision-history annotation
 
@@ -23,8 +22,8 @@ OWN_ANNOTATIONS = frozenset(
         LAST_APPLIED,
         REVISION,
         REVISION_HISTORY,
-        DESIRED,
-        MAXIMUM,
+        DESIRED_REPLICAS,
+        MAX_REPLICAS,
         "deprecated.deployment.rollback.to",
     }
 )

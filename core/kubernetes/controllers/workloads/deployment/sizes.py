@@ -12,9 +12,7 @@ from typing import NamedTuple
 from core.kubernetes.controllers.workloads.replicas import replicas_of, scaled
 from core.lib.kube.numbers import count
 from core.lib.kube.objects import Obj, annotations_of
-
-DESIRED = "deployment.kubernetes.io/desired-replicas"
-MAXIMUM = "deployment.kubernetes.io/max-replicas"
+from core.lib.kube.wellknown import DESIRED_REPLICAS, MAX_REPLICAS
 
 
 class Limits(NamedTuple):
@@ -122,7 +120,7 @@ def _proportion(entry: Obj, deployment: Obj, limit: Limits, missing: int, added:
     if not limit.replicas:
         share = -replicas
     else:
-        known = count(annotations_of(entry).get(MAXIMUM, ""))
+        known = count(annotations_of(entry).get(MAX_REPLICAS, ""))
         before = known if known is not None else int((deployment.get("status") or {}).get("replicas") or 0)
         share = floor(limit.max_total * replicas / before + 0.5) - replicas if before else 0
     return min(share, left) if missing > 0 else max(share, left)
@@ -135,10 +133,10 @@ def by_age(obj: Obj) -> tuple[str, str]:
 
 def replica_annotations(limit: Limits) -> dict[str, str]:
     """Return a ReplicaSet's `desired-replicas` and `max-replicas` annotations, which proportional scaling reads."""
-    return {DESIRED: str(limit.replicas), MAXIMUM: str(limit.max_total)}
+    return {DESIRED_REPLICAS: str(limit.replicas), MAX_REPLICAS: str(limit.max_total)}
 
 
 def is_saturated(new: Obj, limit: Limits) -> bool:
     """Return whether the new ReplicaSet has all of the Deployment's desired replicas, and all are available."""
-    desired = annotations_of(new).get(DESIRED, "")
+    desired = annotations_of(new).get(DESIRED_REPLICAS, "")
     return replicas_of(new) == limit.replicas == available_of(new) and desired == str(limit.replicas)

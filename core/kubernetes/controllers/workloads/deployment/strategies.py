@@ -11,7 +11,6 @@ from core.kubernetes.controllers.workloads.deployment.newset import ensure_new_r
 from core.kubernetes.controllers.workloads.deployment.revisions import sync_revision
 from core.kubernetes.controllers.workloads.deployment.rollout import Rollout, strategy_of
 from core.kubernetes.controllers.workloads.deployment.sizes import (
-    DESIRED,
     is_saturated,
     proportional_sizes,
     size_of_new,
@@ -20,6 +19,7 @@ from core.kubernetes.controllers.workloads.deployment.sizes import (
 from core.kubernetes.controllers.workloads.replicas import replicas_of
 from core.lib.kube.objects import Obj, annotations_of
 from core.lib.kube.pods import is_finished
+from core.lib.kube.wellknown import DESIRED_REPLICAS
 
 
 async def rollout_rolling(rollout: Rollout) -> None:
@@ -71,7 +71,7 @@ async def scale(rollout: Rollout) -> None:
 def is_scaling_event(rollout: Rollout) -> bool:
     """Return whether the Deployment's `replicas` has changed since its active ReplicaSets were last scaled."""
     desired = str(rollout.limit.replicas)
-    return any(annotations_of(entry).get(DESIRED, desired) != desired for entry in rollout.active)
+    return any(annotations_of(entry).get(DESIRED_REPLICAS, desired) != desired for entry in rollout.active)
 
 
 def _find_active_or_latest(rollout: Rollout) -> Obj | None:
