@@ -110,10 +110,15 @@ def _explains_service(view: ClusterView, part: Problem, service: Obj, key: str) 
         return has_unlisted_pods or any(_lacks_backends(view, gap, service) for gap in part.gaps)
     paths = (path for path in view.recent_traffic.paths if path.service == key)
     failed_at = {path.pod for path in paths if path.outcome != Outcome.SUCCESS}
-    if any(gap.reason is Reason.SETTINGS or not gap.actual or _fails_at_old_port(view, gap, service) for gap in gaps):
+    if any(_has_harmful_settings(gap) or not gap.actual or _fails_at_old_port(view, gap, service) for gap in gaps):
         return bool(failed_at)
     stale = {pod for gap in gaps for pod in gap.stale}
     return bool(stale and failed_at) and all(pod in stale or _is_gone(view, pod) for pod in failed_at)
+
+
+def _has_harmful_settings(gap: Gap) -> bool:
+    """Rules with an old setting still forward every request, unless they lack a port."""
+    return gap.reason is Reason.SETTINGS and (gap.kind is not GapKind.RULES or gap.lacks_port)
 
 
 def _fails_at_old_port(view: ClusterView, gap: Gap, service: Obj) -> bool:

@@ -185,6 +185,18 @@ def test_old_rules_affect_users_only_if_they_lack_an_address_or_port_of_the_serv
     assert story.still_works.startswith("The application still serves") != can_fail
 
 
+def test_rules_with_a_harmless_old_setting_are_not_blamed_for_failed_requests():
+    world = web_cluster()
+    inject(world, PROXY)
+    world.patch("services", "default", "web", {"spec": {"sessionAffinity": "ClientIP"}})
+    world.run(5)
+    policy = {"metadata": {"name": "deny"}, "spec": {"podSelector": {}, "policyTypes": ["Ingress"]}}
+    world.api("create", "networkpolicies.networking.k8s.io", "default", body=policy)
+    world.run(30)
+    (failing_requests,) = (each for each in incidents(view_of(world)) if each.failures)
+    assert failing_requests.cause.event is None, "the cause is the policy, not the fault"
+
+
 def test_a_machine_that_is_off_affects_users_until_its_endpoints_are_removed():
     inject(world := without_users(), MACHINE)
     story = only_story(view_of(world))
