@@ -118,7 +118,7 @@ class HostPathProvisioner(Reconciler):
             self.events.normal(claim, "SimulatedStorageClass", CLASS_CREATED.format(name=name))
 
     async def _record_class(self, name: str) -> None:
-        """Record a well-known StorageClass in a ConfigMap, whoever created it, so that its deletion is final."""
+        """Record a well-known StorageClass in a ConfigMap, also one that a user created, so that its deletion is final."""
         if await self._is_recorded(name):
             return
         metadata = {"namespace": RECORD_NAMESPACE, "name": RECORD_NAME.format(name=name)}
