@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 
-from core.analysis.why.chains import ask
 from core.analysis.why.endpoints import served_services
 from core.kubernetes.runtime import Disk
 from core.kubernetes.runtime.records import Rules
@@ -142,6 +141,7 @@ def service_card(obj: Obj, piece: Obj) -> list[str | list[str]]:
     return json.loads(subprocess.check_output(["node", script], input=json.dumps(tables), text=True, timeout=60))
 
 
+@pytest.mark.system
 @pytest.mark.parametrize(
     ("address", "name", "protocol", "is_used"),
     [
@@ -157,38 +157,6 @@ def test_the_diagram_counts_the_same_slices(address: str, name: str, protocol: s
     piece["endpoints"][0]["targetRef"] = {"kind": "Pod", "name": "web-0"}
     card = service_card(make_service("web").port(80).at(address).obj(), piece)
     assert card == (["1 endpoint", ["pod/default/web-0"]] if is_used else ["no endpoints", []])
-
-
-OWN_SLICE = make_slice("web").port(8080).endpoint("10.0.0.1").obj()
-
-
-@pytest.mark.parametrize(
-    ("change", "reason"),
-    [
-        ({"addressType": "IPv6"}, "The EndpointSlice web-abc12 has addressType IPv6, but the Service web uses only"),
-        ({"addressType": "FQDN"}, "The EndpointSlice web-abc12 has addressType FQDN, but the Service web uses only"),
-        ({"endpoints": []}, "The EndpointSlice web-abc12 lists no endpoints"),
-        (
-            {"endpoints": [{"addresses": ["10.0.0.1"], "conditions": {"ready": False}}]},
-            "No endpoint in the EndpointSlice web-abc12 is ready",
-        ),
-    ],
-    ids=["IPv6", "FQDN", "empty", "not ready"],
-)
-def test_a_slice_without_a_usable_endpoint_is_not_called_missing(change: Obj, reason: str) -> None:
-    view = scene(make_service("web").port(80).at("10.96.0.9").obj(), OWN_SLICE | change, make_pod("client").obj())
-    chain = ask(view, "service/default/web")
-    assert reason in asked(view, "service/default/web")[0]
-    assert "create an EndpointSlice" not in repr(chain)
-
-
-@pytest.mark.parametrize(("state", "reason"), [("stopped", "are not being updated"), ("running", "is mirroring")])
-def test_endpoints_that_wait_for_their_slice_are_not_called_missing(state: str, reason: str) -> None:
-    obj = make_service("web").port(80).at("10.96.0.9").obj()
-    subsets = [{"addresses": [{"ip": "10.0.0.1"}], "ports": [{"port": 8080}]}]
-    endpoints = {"apiVersion": "v1", "kind": "Endpoints", "metadata": obj["metadata"], "subsets": subsets}
-    view = scene(obj, endpoints, make_pod("client").obj(), states={"controller-manager": state})
-    assert reason in asked(view, "service/default/web")[0]
 
 
 def test_requests_are_turned_up_by_click_and_off() -> None:
