@@ -1,6 +1,6 @@
 // Looking back: which moment the picture shows, how it gets there, and how the address says so. A moment is named in seconds on the
 // page's clock, as in every link to one (core/web/dashboard/time_links.py).
-import { checkOf } from './links/check.js';
+import { checkOf } from './link-check.js';
 import { Replay } from './replay.js';
 import { SERVER_ERROR } from './server-error.js';
 

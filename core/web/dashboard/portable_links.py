@@ -45,7 +45,7 @@ def refuse_damaged_time_link(request: HttpRequest) -> None:
 
 
 def _check_of(text: str) -> str:
-    """`static/js/links/check.js` computes the same."""
+    """`static/js/link-check.js` computes the same."""
     check = 0
     for char in text:
         check = (check * 256 + ord(char)) % CHECK_MODULUS

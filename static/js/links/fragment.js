@@ -1,7 +1,7 @@
 // @ts-check
 // Reads the fragment of a link, and returns the request that opens it. docs/reference/links.md has the format.
 import { tr } from '../language.js';
-import { checkOf } from './check.js';
+import { checkOf } from '../link-check.js';
 
 /**
  * @typedef {object} Link
