@@ -47,7 +47,9 @@ def test_clock_is_paused_and_stepped_by_keys(open_page: Page) -> None:
     page.keyboard.press("Space")
     expect(page.locator("#timeline")).to_contain_text("PAUSED")
     page.keyboard.press(".")
-    expect(page.locator("#reconciliation-status")).to_contain_text(re.compile(r"Woken by: .+ Wrote: .+ Next, "))
+    expect(page.locator("#reconciliation-status")).to_contain_text(
+        re.compile(r"Woken by: .+ Wrote: .+ (Next, |the next timer wakes )")
+    )
     page.keyboard.press("Space")
     expect(page.locator("#reconciliation")).to_be_hidden()
     expect(page.locator("#timeline")).to_contain_text("LIVE")
