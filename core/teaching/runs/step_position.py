@@ -40,9 +40,8 @@ def has_moved_on(run: LabRun, lab: Lab) -> bool:
     following = next((record.began for _, record in later if not _is_gone(run, record)), None)
     if following is None:
         return False
-    left = after_earlier_tasks(
-        run, lab, following, passed
-    )  # the student can return to pass this step or an earlier one
+    # The student can return to pass this step or an earlier one.
+    left = after_earlier_tasks(run, lab, following, passed)
     return authors.has_acted(run.cluster, left.revision, left.seq)
 
 
