@@ -34,6 +34,10 @@ DESCRIPTIONS = {
     "parts": ("etcd", "Opens [parts](dashboard.md#parts) until the next `parts` or `level`. `none` closes them."),
     "highlight": ("pod/default/web-*", "Draws a ring around each subject during this scene"),
     "focus": ("service/default/web", "Shows these [subjects](labs.md#layout-level-and-highlights) during this scene"),
+    "browse": (
+        "shop.example.com/cart",
+        "Loads the address in the Browser pane when this scene ends, and shows it during this scene",
+    ),
     "reconciliation": (
         "replicaset deployments/default/web",
         "Draws [one reconciliation](#draw-a-reconciliation) when this scene ends",

@@ -7,7 +7,7 @@ from core.analysis.readmodel.cluster_view import NothingThere
 from core.simulator.engine.clock import SPEEDS
 from core.simulator.engine.history.past import Forgotten
 from core.teaching.labs.reconciliation import find_reconciliation
-from core.teaching.parsing.presentation import LAYOUTS, LEVELS, names_reconciliation, subject_problem
+from core.teaching.parsing.presentation import LAYOUTS, LEVELS, address_problem, names_reconciliation, subject_problem
 from core.teaching.scripts.actions import NAME, WORDS, ActionContext, Do, Words, filled
 from core.teaching.scripts.cluster_driver import Declined
 from core.web.dashboard.inspect.registry import PANELS
@@ -61,7 +61,7 @@ def _reconciliation(argument: str, given: str) -> Do:
 
 
 def _left_to_the_page(context: ActionContext) -> str:
-    """The page applies `level`, `layout`, `parts`, `highlight` and `focus` as the scene begins (`Script.presentation`)."""
+    """The page applies `level`, `layout`, `parts`, `highlight`, `focus` and `browse` (`Script.presentation`)."""
     return ""
 
 
@@ -89,6 +89,12 @@ def _parts(names: str, given: str) -> Do:
     return _left_to_the_page
 
 
+def _browse(address: str, given: str) -> Do:
+    if problem := address_problem(NAME.sub("1", address)):  # a name can stand for a host or a port
+        raise ValueError(problem)
+    return _left_to_the_page
+
+
 DEMO_WORDS: Words = {
     **WORDS,
     "speed": _speed,
@@ -99,4 +105,5 @@ DEMO_WORDS: Words = {
     "highlight": partial(_subjects, "highlight"),
     "focus": partial(_subjects, "focus"),
     "reconciliation": _reconciliation,
+    "browse": _browse,
 }

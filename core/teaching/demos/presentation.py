@@ -27,7 +27,7 @@ def presentation_of(
 
 
 def _named(arguments: Arguments, before: Presentation, known: dict[str, Any]) -> Presentation:
-    """A layout, a level and its open parts last until the next ones. Highlights last one scene."""
+    """A layout, a level and its open parts last until the next ones. Highlights and a page last one scene."""
 
     def subjects(lines: list[str]) -> tuple[str, ...]:
         return tuple(filled(" ".join(lines), known).split())
@@ -41,6 +41,7 @@ def _named(arguments: Arguments, before: Presentation, known: dict[str, Any]) ->
         subjects(arguments("highlight")),
         subjects(parts[-1:]) if parts or levels else before.parts,
         subjects(arguments("focus")),
+        browse="".join(subjects(arguments("browse")[-1:])),
     )
 
 

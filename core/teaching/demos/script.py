@@ -302,7 +302,7 @@ def _check_names(place: str, script: Script, acts: list[list[Exchange]]) -> None
     known: set[str] = set()
     for number, (act, paragraph) in enumerate(zip(script.acts, acts, strict=True), 1):
         known |= {action.typed.split()[1] for action in act.actions if action.word == "let"}
-        subjects = [line for word in ("highlight", "focus", "parts") for line in act.arguments(word)]
+        subjects = [line for word in ("highlight", "focus", "parts", "browse") for line in act.arguments(word)]
         for name in NAME.findall(" ".join([act.caption, *subjects])):
             if name not in known:
                 raise scene_error(place, paragraph[-1].line, number, NAMELESS.format(name=name))

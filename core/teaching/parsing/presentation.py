@@ -3,6 +3,7 @@
 from dataclasses import dataclass, replace
 from typing import Self
 
+from core.lib.kube.page_addresses import parse_address
 from core.lib.kube.resources import REGISTRY
 from core.teaching.expressions.compiling import CUSTOM
 from core.teaching.parsing.changed_objects import changed_objects
@@ -39,6 +40,7 @@ class Presentation:
     edit_at: str = ""
     omit: tuple[str, ...] = ()
     reconciliation: str = ""
+    browse: str = ""  # the address at which the Browser pane opens
 
     @classmethod
     def read(cls, fields: Fields) -> Self:
@@ -53,6 +55,7 @@ class Presentation:
             fields.take("edit_at", str, "").strip(),
             _omissions(fields),
             _reconciliation(fields),
+            _browse(fields),
         )
 
     def with_defaults(self, lab: Self) -> Self:
@@ -67,6 +70,7 @@ class Presentation:
             self.edit_at or lab.edit_at,
             self.omit or lab.omit,
             self.reconciliation or lab.reconciliation,
+            self.browse or lab.browse,
         )
 
     @property
@@ -128,6 +132,18 @@ def _reconciliation(fields: Fields) -> str:
         example = "replicaset deployments/default/web"
         fields.report(f"'reconciliation' needs a loop and an object, as in {example!r}", "reconciliation")
     return text
+
+
+def address_problem(address: str) -> str:
+    """Return why the Browser pane cannot load `address`, or an empty string."""
+    return "" if parse_address(address) else f"{address!r} is not an address such as 'web' or 'shop.example.com/cart'"
+
+
+def _browse(fields: Fields) -> str:
+    address = fields.take("browse", str, "").strip()
+    if address and (problem := address_problem(address)):
+        fields.report(f"'browse': {problem}", "browse")
+    return address
 
 
 def subject_problem(subject: str, *, is_focus: bool = False) -> str:
