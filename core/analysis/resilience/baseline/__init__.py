@@ -1,7 +1,7 @@
 """Prepares the running application from which the run of each fault starts.
 
-`plan.py` holds the objects to deploy. The steps in `deployment.py` adapt them to the simulated cluster, and record each
-assumption. `startup.py` waits for the Pods, and `users.py` starts the requests. `live.py` starts from a cluster instead.
+`plan.py` holds the objects to deploy. `supplying.py` adds what they need, and records each assumption. `deployment.py`
+creates them. `startup.py` waits for the Pods, and `users.py` starts the requests. `live.py` starts from a cluster instead.
 
 Start with: `deployment.py`.
 """
@@ -9,5 +9,6 @@ Start with: `deployment.py`.
 from core.analysis.resilience.baseline.deployment import deploy
 from core.analysis.resilience.baseline.live import from_checkpoint
 from core.analysis.resilience.baseline.model import Baseline
+from core.analysis.resilience.baseline.supplying import supplied_plan
 
-__all__ = ["Baseline", "deploy", "from_checkpoint"]
+__all__ = ["Baseline", "deploy", "from_checkpoint", "supplied_plan"]

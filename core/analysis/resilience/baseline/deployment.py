@@ -2,22 +2,21 @@
 
 from dataclasses import replace
 
-from core.analysis.resilience.baseline import exported, references, replicas, selection, storage
+from core.analysis.resilience.baseline import replicas
 from core.analysis.resilience.baseline.applying import apply_all, request_for, stored
 from core.analysis.resilience.baseline.images import description_of
 from core.analysis.resilience.baseline.model import Baseline
-from core.analysis.resilience.baseline.nodes import Nodes, nodes_for
-from core.analysis.resilience.baseline.placement import adapt_placement
+from core.analysis.resilience.baseline.nodes import Nodes
 from core.analysis.resilience.baseline.plan import Plan
 from core.analysis.resilience.baseline.settling import redacting, require_workloads, settle
 from core.analysis.resilience.baseline.stand_ins import declare_target_ports, lift_cpu_limits, simplify_sentinel_probes
 from core.analysis.resilience.baseline.startup import Startup
+from core.analysis.resilience.baseline.supplying import selected_plan, supply
 from core.analysis.resilience.faults.chaos_mesh import warnings_of
-from core.analysis.resilience.manifests.model import Manifests, bad_input
+from core.analysis.resilience.manifests.model import BadInput, Manifests, bad_input
 from core.analysis.resilience.masks import Redactor
 from core.analysis.resilience.results import Assumption, Options
 from core.kubernetes.runtime.descriptions.configmaps import LAB, shared_configmaps
-from core.lib.kube.objects import clone
 from core.lib.kube.pods import containers_of
 from core.lib.language import noted
 from core.simulator.engine.clock import ManualClock
@@ -53,20 +52,13 @@ def deploy(manifests: Manifests, options: Options) -> Baseline:
 
 def plan_for(manifests: Manifests, options: Options) -> tuple[Plan, Nodes]:
     """Return the objects and nodes to create. This needs no cluster. Raises BadInput."""
-    documents = [replace(each, obj=clone(each.obj)) for each in manifests.documents]
-    plan = Plan(documents, list(manifests.assumptions), list(manifests.untested))
-    selection.select(plan)
-    exported.remove_cluster_state(plan)
+    plan = selected_plan(manifests)
+    plan.assumptions += manifests.skipped
+    if plan.invalid:
+        raise BadInput(plan.invalid)
     require_workloads(plan)
     replicas.set_replicas(plan)
-    replicas.check_size(plan, options.nodes)
-    references.add_namespaces(plan)
-    references.add_accounts_and_classes(plan)
-    references.add_configuration(plan)
-    storage.provide_storage(plan)
-    nodes = nodes_for(plan, options)
-    adapt_placement(plan, nodes)
-    return plan, nodes
+    return plan, supply(plan, options)
 
 
 def _create_cluster(manifests: Manifests, options: Options) -> Runner:

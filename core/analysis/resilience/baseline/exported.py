@@ -94,11 +94,9 @@ def _is_created_by_cluster(document: Document, keys: set[str]) -> bool:
 
 
 def _remove_addresses(service: Document) -> None:
-    """The simulated cluster has its own ranges of addresses and node ports."""
+    """The simulated cluster has its own range of addresses."""
     spec = spec_of(service)
     if has_virtual_ip(service.obj):
         del spec["clusterIP"]
     for name in ADDRESSES:
         spec.pop(name, None)
-    for port in spec.get("ports") or ():
-        port.pop("nodePort", None)

@@ -17,10 +17,10 @@ NODE_NAME = "metadata.name"
 NEEDS_ADD_ON = ("runtimeClassName", "schedulerName", "readinessGates", "schedulingGates", "resourceClaims")
 PROFILES = ("seccompProfile", "appArmorProfile")
 
-LABEL = noted("The report assumes that every node has the label {label}.")
-RENAMED = noted("{object} is tied to {name}, for which the report uses {replacement}.")
-TOPOLOGY = noted("The report assumes that the node label {label} has one value for each zone.")
-PROVIDED = noted("The report assumes that your cluster provides what {field} needs, and runs {object} without it.")
+LABEL = noted("The simulator assumes that every node has the label {label}.")
+RENAMED = noted("{object} is tied to {name}, for which the simulator uses {replacement}.")
+TOPOLOGY = noted("The simulator assumes that the node label {label} has one value for each zone.")
+PROVIDED = noted("The simulator assumes that your cluster provides what {field} needs, and runs {object} without it.")
 
 
 def adapt_placement(plan: Plan, nodes: Nodes) -> None:

@@ -1,6 +1,6 @@
-"""The objects that a report deploys, and what it has assumed about them."""
+"""The objects to deploy, and what is assumed about them."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
@@ -9,6 +9,7 @@ from core.analysis.resilience.measuring.application import RESOURCES
 from core.analysis.resilience.results import Assumption
 from core.lib.kube.objects import Obj
 from core.lib.kube.resources import Resource, find_by_kind
+from core.terminal.kubectl.cli.kustomize.items import maps_at
 from core.terminal.kubectl.manifest.positions import Position
 
 
@@ -38,6 +39,9 @@ class Plan:
     placeholders  the workloads that read a Secret, a ConfigMap or a volume whose real content is unknown
     is_live       the cluster exists already, so what it lacks is really missing
     routed        `namespace/name` of the backends of routes that are not deployed
+    supplied      each object that was added, after the sentence that says why
+    invalid       why documents are left out;  rejected  their keys, if they are known
+    mistakes      where the manifests contradict each other
     """
 
     documents: list[Document]
@@ -46,6 +50,10 @@ class Plan:
     placeholders: set[str] = field(default_factory=set)
     is_live: bool = False
     routed: set[str] = field(default_factory=set)
+    supplied: list[tuple[Assumption, Document]] = field(default_factory=list)
+    invalid: list[Assumption] = field(default_factory=list)
+    rejected: set[str] = field(default_factory=set)
+    mistakes: list[Assumption] = field(default_factory=list)
 
     def of_kind(self, *kinds: str) -> list[Document]:
         """Return the documents of some kinds."""
@@ -57,7 +65,8 @@ class Plan:
 
     def templates(self) -> list[Template]:
         """Return the Pods and Pod templates that will run."""
-        return list(map(template_of, self.of_kind(*RESOURCES, "Job")))
+        scheduled = [each for each in self.of_kind("CronJob") if not spec_of(each).get("suspend")]
+        return list(map(template_of, (*self.of_kind(*RESOURCES, "Job"), *scheduled)))
 
     def assume(self, document: Document, path: str, message: str, /, **values: object) -> Assumption:
         """Record an assumption about a field, unless it is known already. `{object}` stands for the document."""
@@ -69,14 +78,25 @@ class Plan:
     def add(self, cause: Assumption, api_version: str, kind: str, metadata: Obj, **fields: Any) -> Document:
         """Add an assumed object. An error in it is reported at the line that needs it."""
         obj = {"apiVersion": api_version, "kind": kind, "metadata": metadata, **fields}
-        self.documents.append(Document(obj, cause.file, Position(cause.line)))
-        return self.documents[-1]
+        document = Document(obj, cause.file, Position(cause.line))
+        self.documents.append(document)
+        self.supplied.append((cause, document))
+        return document
+
+    def reject(self, document: Document, problems: Iterable[Assumption]) -> None:
+        """Leave out an invalid object. Nothing is supplied in its place."""
+        self.documents = [each for each in self.documents if each is not document]
+        self.rejected.add(document.key)
+        self.invalid += problems
 
 
 def template_of(document: Document) -> Template:
     """Return the Pod template of a workload."""
     if document.kind == "Pod":
         return Template(document, document.obj, "spec")
+    if document.kind == "CronJob":
+        pod = next(maps_at(document.obj, "spec.jobTemplate.spec.template"), {})
+        return Template(document, pod, "spec.jobTemplate.spec.template.spec")
     return Template(document, spec_of(document).get("template") or {}, "spec.template.spec")
 
 

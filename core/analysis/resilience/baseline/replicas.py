@@ -13,8 +13,8 @@ PODS_MAX = int(GUEST.pods)
 CONTAINERS_MAX = 5 * PODS_MAX
 AUTOSCALER, AUTOSCALERS = "HorizontalPodAutoscaler", "horizontalpodautoscalers.autoscaling"
 
-TOO_MANY = noted("the application has {count} Pods, but a report can run {most}; lower the replicas of {object}")
-TOO_MANY_CONTAINERS = noted("the application has {count} containers, but a report can run {most}")
+TOO_MANY = noted("the application has {count} Pods, but the limit is {most}; lower the replicas of {object}")
+TOO_MANY_CONTAINERS = noted("the application has {count} containers, but the limit is {most}")
 MINIMUM = noted("{object} starts with its autoscaler's minReplicas, which is {count}.")
 NO_SCALING = noted("{object} does not scale up, because the resource usage of its image is unknown.")
 

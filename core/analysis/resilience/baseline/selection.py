@@ -33,23 +33,20 @@ HOOK = "helm.sh/hook"
 NO_OPERATOR = noted("{object} needs an operator that is not simulated. Any Pods that it would create are untested.")
 NO_EFFECT = noted("{object} has no effect here, because the program that implements it is not simulated.")
 CONVERTED = noted("Kubernetes no longer serves {old}. {object} is deployed as {new}.")
-NOT_CONVERTED = noted("Kubernetes no longer serves {old}. To test {object}, convert it to {new}.")
+NOT_CONVERTED = noted("Kubernetes no longer serves {old}. To run {object}, convert it to {new}.")
 SKIPPED_HOOK = noted("{object} is a Helm hook that an installation does not run, so it is skipped.")
 IGNORED_FIELD = noted("As with helm install, this field is ignored: {verbatim}")
 
 
 def select(plan: Plan) -> None:
-    """Keep only objects of built-in kinds, whose fields then have the right types. Raises BadInput."""
+    """Keep only objects of built-in kinds, whose fields then have the right types. List the invalid ones."""
     kept = []
-    problems: list[Assumption] = []
-    for document in plan.documents:
+    for document in list(plan.documents):
         try:
             if _is_served(plan, document) and _is_installed(plan, document):
                 kept.append(document)
         except BadInput as error:
-            problems += error.problems
-    if problems:
-        raise BadInput(problems)
+            plan.reject(document, error.problems)
     plan.documents = kept
 
 

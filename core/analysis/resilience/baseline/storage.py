@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from core.analysis.resilience.baseline.misspellings import may_supply, named
 from core.analysis.resilience.baseline.plan import Plan, Template, spec_of
 from core.analysis.resilience.manifests.model import Document
 from core.kubernetes.apiserver.access.bootstrap.objects import STORAGE_CLASSES
@@ -31,15 +32,15 @@ SIMULATED = frozenset(
 DISKS = ("awsElasticBlockStore", "azureDisk", "gcePersistentDisk", "cinder", "rbd", "iscsi", "fc", "vsphereVolume")
 BINDING_FIELDS = ("volumeName", "selector", "dataSource", "dataSourceRef", "volumeAttributesClassName")
 
-NO_CLAIM = noted("PersistentVolumeClaim {name} is not in the input. The report creates it, with {mode} access.")
-ZONAL_CLASS = noted("The report assumes that StorageClass {name} provides disks that stay in one zone.")
-LOCAL_CLASS = noted("The report assumes that StorageClass {name} provides volumes that stay on one node.")
-DEFAULT_CLASS = noted("The report assumes that the default StorageClass provides disks that stay in one zone.")
+NO_CLAIM = noted("PersistentVolumeClaim {name} is not in the input. The simulator creates it, with {mode} access.")
+ZONAL_CLASS = noted("The simulator assumes that StorageClass {name} provides disks that stay in one zone.")
+LOCAL_CLASS = noted("The simulator assumes that StorageClass {name} provides volumes that stay on one node.")
+DEFAULT_CLASS = noted("The simulator assumes that the default StorageClass provides disks that stay in one zone.")
 NEW_VOLUME = noted("The volume that {object} asks for is not in the input. It gets a new, empty one.")
 SHARE = noted("{object} gets a network share that every node can mount and that never fails.")
 DISK = noted("{object} gets a simulated disk in place of its {source} volume.")
 EMPTY = noted("{object} gets an empty directory in place of its {source} volume.")
-HOST_PATH = noted("The report assumes that every node has {path}. Data in it does not move with a Pod.")
+HOST_PATH = noted("The simulator assumes that every node has {path}. Data in it does not move with a Pod.")
 
 
 def provide_storage(plan: Plan) -> None:
@@ -53,7 +54,8 @@ def provide_storage(plan: Plan) -> None:
     for document in volumes:
         _adapt_persistent_volume(plan, document)
     for document, claim, path in list(_claims(plan)):
-        if claim.get("spec") and not any(_is_meant_for(claim, volume) for volume in volumes):
+        has_volume = not claim.get("spec") or any(_is_meant_for(claim, volume) for volume in volumes)
+        if not has_volume and not _has_wrong_name(plan, document, claim, path):
             _provision(plan, document, claim, path)
 
 
@@ -85,7 +87,7 @@ def _adapt_pod_volume(plan: Plan, template: Template, volume: Obj, path: str) ->
     elif source:
         volume["emptyDir"] = {}
         cause = plan.assume(document, path, EMPTY, source=source)
-    elif name and not plan.find(CLAIM, name, document.namespace):
+    elif name and _lacks_claim(plan, document, name, path):
         cause = plan.assume(document, path, NO_CLAIM, name=name, mode=mode)
     else:
         return
@@ -94,6 +96,17 @@ def _adapt_pod_volume(plan: Plan, template: Template, volume: Obj, path: str) ->
     if name:
         spec = {"accessModes": [mode], "resources": {"requests": {"storage": "1Gi"}}}
         plan.add(cause, "v1", CLAIM, {"name": name, "namespace": document.namespace}, spec=spec)
+
+
+def _lacks_claim(plan: Plan, document: Document, name: str, path: str) -> bool:
+    if plan.find(CLAIM, name, document.namespace):
+        return False
+    used = {
+        named(CLAIM, source.get("claimName", ""), each.document.namespace).key
+        for each in plan.templates()
+        for source in maps_at(each.spec, "volumes.persistentVolumeClaim")
+    }
+    return may_supply(plan, document, path, named(CLAIM, name, document.namespace), used)
 
 
 def _adapt_persistent_volume(plan: Plan, document: Document) -> None:
@@ -132,6 +145,22 @@ def _is_meant_for(claim: Obj, volume: Document) -> bool:
     return not names_no_class(claim) and class_of(claim) == class_of(volume.obj)
 
 
+def _has_wrong_name(plan: Plan, document: Document, claim: Obj, path: str) -> bool:
+    """Return whether a claim misspells its volume or its class. A class can also exist only as a name on volumes."""
+    specs = [each.get("spec") or {} for _, each, _ in _claims(plan)]
+    volume = claim["spec"].get("volumeName")
+    if volume and not plan.find("PersistentVolume", volume):
+        used = {named("PersistentVolume", spec.get("volumeName", "")).key for spec in specs}
+        if not may_supply(plan, document, f"{path}.volumeName", named("PersistentVolume", volume), used):
+            return True
+    name = class_of(claim)
+    if not name or name in BUILT_IN or plan.find("StorageClass", name):
+        return False
+    used = {named("StorageClass", spec.get("storageClassName", "")).key for spec in specs}
+    known = [*BUILT_IN, *(class_of(each.obj) for each in plan.of_kind("PersistentVolume") if spec_of(each))]
+    return not may_supply(plan, document, f"{path}.storageClassName", named("StorageClass", name), used, known)
+
+
 def _provision(plan: Plan, document: Document, claim: Obj, path: str) -> None:
     spec = claim["spec"]
     name = class_of(claim)
@@ -154,6 +183,8 @@ def _provide_class(plan: Plan, document: Document, name: str, path: str) -> None
     provisioner = defined.obj.get("provisioner", "") if defined else LOCAL_CLASSES.get(name, (name,))[0]
     is_local = provisioner in (*DIRECTORIES, NO_PROVISIONER) or "local" in provisioner
     cause = plan.assume(document, path, LOCAL_CLASS if is_local else ZONAL_CLASS, name=name)
+    if name in BUILT_IN and not defined:
+        return
     defined = defined or plan.add(cause, "storage.k8s.io/v1", "StorageClass", {"name": name})
     defined.obj.update(provisioner=LOCAL_PATH if is_local else DISK_DRIVER, volumeBindingMode=WAITS_FOR_CONSUMER)
     defined.obj.pop("allowedTopologies", None)

@@ -43,10 +43,10 @@ LOGIN = re.compile(r"(?<=://)[^/@]*@")
 
 REMOTE = noted("cluster-viz does not download {url}; pass the output of kubectl kustomize instead")
 UNSUPPORTED = noted("the built-in Kustomize lacks the field {field}; pass the output of kubectl kustomize instead")
-NOT_ALLOWED = noted("a report does not support the field {field}; pass the output of kubectl kustomize instead")
+NOT_ALLOWED = noted("cluster-viz does not support the field {field}; pass the output of kubectl kustomize instead")
 TRY_KUBECTL = noted("{verbatim}; if kubectl kustomize builds this, install kubectl or pass its output")
 BUILT_IN = noted("No working kubectl was found, so the built-in Kustomize built these objects. Its result can differ.")
-NO_ENVS = noted("The file {name} is missing. The report uses placeholders for the keys that Pods name.")
+NO_ENVS = noted("The file {name} is missing. The keys that Pods name get placeholder values.")
 
 
 class NoDownloads(Downloads):

@@ -91,7 +91,14 @@ class Document:
 
 @dataclass(frozen=True, slots=True)
 class Manifests:
-    """`files` has the original bytes of each file. `images` has the text of each description, by the image's name."""
+    """One input.
+
+    files     the original bytes of each file
+    images    the text of each description, by the image's name
+    untested  the templates and charts that could not be rendered
+    skipped   the files that are no manifests, or that another file replaces
+    invalid   the documents that cannot be read
+    """
 
     documents: tuple[Document, ...]
     files: dict[str, bytes] = field(default_factory=dict)
@@ -99,3 +106,5 @@ class Manifests:
     images: dict[str, str] = field(default_factory=dict)
     assumptions: tuple[Assumption, ...] = ()
     untested: tuple[Assumption, ...] = ()
+    skipped: tuple[Assumption, ...] = ()
+    invalid: tuple[Assumption, ...] = ()
