@@ -108,9 +108,18 @@ def _services_in(inputs: Inputs, namespace: str, text: str) -> list[Obj]:
 
 
 def _keys_in(namespace: str, text: str) -> list[Key]:
-    """A host is `service`, `service.namespace` or `pod-0.service`, with or without the cluster's domain."""
+    return [service_key(namespace, host) for host in hosts_in(text)]
+
+
+def hosts_in(text: str) -> list[str]:
+    """Return the words of a setting or a file that can be host names."""
     lines = OTHER_SETTING.sub(" ", text).splitlines()
     lines = [line for line in lines if len(lines) == 1 or HAS_ADDRESS.search(line)]  # a file has many other words
     values = KEY.sub(" ", NOT_HOST.sub(" ", "\n".join(lines)))
-    hosts = (NOT_SERVICE.sub("", word).partition(".") for word in dict.fromkeys(WORD.findall(values)))
-    return [Key(home or namespace, name) for name, _, home in hosts]
+    return list(dict.fromkeys(WORD.findall(values)))
+
+
+def service_key(namespace: str, host: str) -> Key:
+    """Return the Service for `service`, `service.namespace` or `pod-0.service`, with or without the cluster's domain."""
+    name, _, home = NOT_SERVICE.sub("", host).partition(".")
+    return Key(home or namespace, name)

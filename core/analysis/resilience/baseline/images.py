@@ -2,24 +2,21 @@
 
 import re
 
+from core.analysis.references.inference.images import may_exist_elsewhere
 from core.analysis.resilience.baseline.plan import Template
 from core.kubernetes.runtime.images import (
     Image,
     PullError,
     description_for,
     image_of,
-    is_misspelled_official,
     is_stand_in,
 )
 from core.kubernetes.runtime.references import BadReference, parse_reference
-from core.kubernetes.runtime.unknown_images import may_have_tag
 from core.lib.kube.objects import Obj
-from core.linux.programs.assumptions import is_deliberately_wrong
 from core.simulator.jobs.runner import Runner
 
 REGISTRY = "stand-in.local"
 VARIABLE = re.compile(r"[$<{%]|^ko://|[A-Z_]{3}")  # that a build or a script replaces
-VERSION = re.compile(r"v?(?!99)\d\d?(?:\.(?!99)\d\d?)*(?:-.+)?")
 
 
 def description_of(runner: Runner, namespace: str, reference: str) -> str:
@@ -53,9 +50,7 @@ def may_be_pulled(reference: str) -> bool:
         parsed = parse_reference(reference)
     except BadReference:
         return VARIABLE.search(reference) is not None
-    if is_deliberately_wrong(reference) or not may_have_tag(parsed.tag) or is_misspelled_official(parsed):
-        return False
-    return not (parsed.is_official and image_of(reference, "").known) or VERSION.fullmatch(parsed.tag) is not None
+    return may_exist_elsewhere(parsed, reference)
 
 
 def stand_in_for(container: Obj) -> str:
