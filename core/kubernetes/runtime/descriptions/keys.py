@@ -25,6 +25,7 @@ from core.lib.kube import rates
 from core.lib.kube.aliases import CONTROLLERS
 from core.linux.kernel.inodes import DIRECTORY
 from core.linux.programs.servers.calls import SCHEMES
+from core.linux.programs.servers.page_html import COLORS
 
 BASE, OWN_DIRECTORY = "alpine", "/usr/local/bin"
 DAY = 86_400
@@ -108,6 +109,8 @@ def _load(value: Any) -> dict[str, Any]:
     return load
 
 
+PAGE = table({"title": text, "text": text, "items": list_of(text), "color": one_of(*COLORS)})
+
 RESPONSE: dict[str, Type] = {
     "path": text,
     "method": METHOD,
@@ -118,6 +121,7 @@ RESPONSE: dict[str, Type] = {
     "status": whole(200, 599),
     "type": text,
     "body": text,
+    "page": PAGE,
     "cpu": or_variable(seconds(60)),
     "delay": or_variable(seconds(3600)),
     "calls": list_of(_call),
@@ -156,6 +160,7 @@ IMAGE: dict[str, Type] = {
     "log": list_of(text),
     "access_log": text,
     "responses": list_of(_response),
+    "page": PAGE,
     "workers": or_variable(whole(1, 10_000)),
     "queue": or_variable(whole(0, 100_000)),
     "keepalive_requests": or_variable(whole(0, 10**9)),
@@ -175,6 +180,7 @@ OF_SERVER = (
     "log",
     "access_log",
     "responses",
+    "page",
     "workers",
     "queue",
     "keepalive_requests",

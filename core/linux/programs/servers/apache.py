@@ -12,7 +12,7 @@ from core.linux.kernel.errors import Signal, SystemCallError
 from core.linux.programs.accounts import read_accounts
 from core.linux.programs.http import REASONS, Request, Response
 from core.linux.programs.options import parse
-from core.linux.programs.servers import guestbook, static, web
+from core.linux.programs.servers import guestbook, pages, static, web
 from core.linux.programs.servers.lifecycle import (
     address_of,
     format_time,
@@ -104,7 +104,8 @@ def connection(system: System) -> None:
 
 
 def _respond(system: System, request: Request, settings: Settings) -> Response:
-    if request.path == "/guestbook.php" and "guestbook" in system.spec.application.get("adds", ()):
+    is_guestbook = "guestbook" in system.spec.application.get("adds", ())
+    if is_guestbook and request.path == "/guestbook.php":
         return guestbook.respond(system, request)
     root, title = settings["documentroot"], "Index of" * settings["lists"]
     found = static.serve_root(system, request, root, settings["indexes"], title)
@@ -116,7 +117,9 @@ def _respond(system: System, request: Request, settings: Settings) -> Response:
         return web.text(f"{head}\n<p>{PAGES.get(status, '')}</p>\n</body></html>\n", status, web.HTML, cause=cause)
     if "<?php" in found.body and "php-apache" in system.spec.application.get("adds", ()):
         return web.not_simulated("PHP", "running PHP is not simulated")
-    return found
+    if is_guestbook and pages.is_own_index(system, request, found):
+        return guestbook.show_messages(system, request)
+    return pages.for_index(system, request, found)
 
 
 def _version(system: System) -> str:

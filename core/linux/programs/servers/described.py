@@ -10,7 +10,7 @@ from core.linux.kernel.encoding import from_text
 from core.linux.kernel.errors import Signal
 from core.linux.kernel.traces import FIRST_ERROR
 from core.linux.programs.http import Request, Response
-from core.linux.programs.servers import LOAD_GENERATOR, calls, listening, scripts, web
+from core.linux.programs.servers import LOAD_GENERATOR, calls, listening, pages, scripts, web
 from core.linux.programs.servers.lifecycle import (
     STOP_SIGNALS,
     is_running,
@@ -68,7 +68,7 @@ def connection(system: System) -> None:
         return
     values = request_values(system, request)
     found = _response_for(system, request)
-    response = _respond(system, request, found, values)
+    response = pages.for_described(system, request, _respond(system, request, found, values), found or {})
     system.pass_delay()
     now = web.write_response(system, request, response)
     is_quiet = (found or {}).get("quiet")

@@ -2,9 +2,10 @@
 
 from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.linux.kernel.calls import System
+from core.linux.kernel.encoding import to_text
 from core.linux.kernel.sockets import CONNECTION_FD
 from core.linux.programs.http import Request, Response
-from core.linux.programs.servers import golang, web
+from core.linux.programs.servers import golang, pages, web
 from core.linux.programs.servers.lifecycle import (
     is_running,
     log,
@@ -14,6 +15,9 @@ from core.linux.programs.servers.lifecycle import (
     published,
     start_running,
 )
+from core.linux.programs.servers.page_html import Page, color_of
+
+TITLE_MAX = 60
 
 
 def http_echo(system: System) -> int:
@@ -62,6 +66,7 @@ def _echo(system: System, request: Request) -> Response:
         return web.text('{"status":"ok"}\n')
     cause = ServerReason(ReasonKind.OPTION, "-status-code")
     response = web.text(f"{published(system, 'text')}\n", published(system, "status"), cause=cause)
+    response = pages.for_browser(system, request, response, lambda: _echo_page(system))
     client, agent = system.socket(CONNECTION_FD).remote, request.header("User-Agent")
     golang.say(
         system,
@@ -69,6 +74,14 @@ def _echo(system: System, request: Request) -> Response:
         1,
     )
     return response
+
+
+def _echo_page(system: System) -> Page:
+    """One image plays several applications, so the color is that of the text."""
+    text = to_text(published(system, "text"))
+    if len(text) > TITLE_MAX:
+        return Page(title="http-echo", text=text, color=color_of(text))
+    return Page(title=text, color=color_of(text))
 
 
 def _whoami(system: System, request: Request) -> Response:

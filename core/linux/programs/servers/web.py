@@ -123,6 +123,11 @@ def answer(system: System, handler: Handler) -> None:
         send(system, request, handler(system, request))
 
 
+def is_probe(request: Request) -> bool:
+    """Return whether a request is one of the kubelet's probes."""
+    return request.header("User-Agent").startswith("kube-probe/")
+
+
 def client_of(system: System) -> str:
     """Return the address of the thread's client."""
     return system.socket(CONNECTION_FD).remote.rpartition(":")[0]

@@ -7,7 +7,7 @@ from posixpath import join
 from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.linux.kernel.calls import System
 from core.linux.kernel.errors import SystemCallError
-from core.linux.programs.http import REASONS, HttpError, Request, Response
+from core.linux.programs.http import REASONS, HttpError, Response
 from core.linux.programs.servers import static, web
 from core.linux.programs.servers.lifecycle import publish, published
 from core.linux.programs.servers.nginx import content, proxy
@@ -182,18 +182,14 @@ def _finish(context: Context, response: Response) -> None:
     else:
         reason = response.reason or OWN_REASONS.get(response.status, "")
         web.send(system, request, replace(response, headers=headers, reason=reason))
-    if "stub_status" in context.config.all and not _is_probe(request):
+    # Counting a probe would change the server's state, so that an idle Pod could never rest.
+    if "stub_status" in context.config.all and not web.is_probe(request):
         publish(system, requests=(published(system, "requests") or 0) + system.process.weight)
     for path, *options in [each.args for each in block.inherited("access_log")] or [[ACCESS_LOG]]:
         condition = next((context.expand(each[3:]) for each in options if each.startswith("if=")), "1")
         if path != "off" and condition not in ("", "0"):
             line = context.expand(context.config.formats.get("".join(options[:1]) or "combined", ""), "-")
             write_log(system, context.loaded, path, f"{line}\n", context.logs)
-
-
-def _is_probe(request: Request) -> bool:
-    """Counting a probe would change the server's state, so that an idle Pod could never rest."""
-    return request.header("User-Agent").startswith("kube-probe/")
 
 
 def _signature(context: Context) -> str:

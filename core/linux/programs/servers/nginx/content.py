@@ -8,7 +8,7 @@ from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.linux.kernel.errors import Errno, SystemCallError
 from core.linux.kernel.inodes import DIRECTORY, FILE
 from core.linux.programs.http import Response
-from core.linux.programs.servers import static
+from core.linux.programs.servers import pages, static
 from core.linux.programs.servers.nginx.config import include_path
 from core.linux.programs.servers.nginx.context import Context, Redirect, Status, rejected_by
 from core.linux.programs.servers.nginx.loading import failed
@@ -75,7 +75,7 @@ def serve(context: Context) -> Response:
         raise Status(403 if error.errno == Errno.EACCES else 404, cause=cause) from None
     if context.request.method == "POST":
         raise Status(405, cause=wrong_method(context.request, METHODS))
-    return response
+    return pages.for_index(context.system, context.request, response)
 
 
 def _serve_directory(context: Context) -> Response:
