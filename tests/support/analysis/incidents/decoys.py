@@ -45,7 +45,7 @@ def add_client(world: World, objects: list[Obj]) -> None:
     url = f"http://{service['metadata']['name']}:{service['spec']['ports'][0]['port']}/"
     call = (
         "nc -z -w 2 frontend 80" if "frontend" in url else f"wget -q -T 2 -O /dev/null {url}"
-    )  # the guestbook has no page
+    )  # one application gets a client that only connects
     command = f"[sh, -c, 'while sleep 5; do {call}; done']"
     create(world, manifest("Pod", MARK, f"spec: {{containers: [{{name: main, image: busybox, command: {command}}}]}}"))
 

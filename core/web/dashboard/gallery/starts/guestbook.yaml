@@ -53,7 +53,7 @@ spec:
     spec:
       containers:
         - name: follower
-          image: redis:7.4
+          image: gcr.io/google-samples/gb-redis-follower:v2
           ports: [{containerPort: 6379}]
           resources: {requests: {cpu: 100m, memory: 100Mi}}
 ---
@@ -76,6 +76,6 @@ spec:
     spec:
       containers:
         - name: php
-          image: php:8.3-apache
+          image: gcr.io/google-samples/gb-frontend:v5
           ports: [{containerPort: 80}]
           resources: {requests: {cpu: 100m, memory: 100Mi}}
