@@ -5,6 +5,7 @@ Such an image is taken to have each file that its container uses, unless the nam
 
 import re
 from collections.abc import Iterable
+from pathlib import PurePosixPath
 from posixpath import commonprefix, join, normpath
 
 from core.linux.kernel.calls import System
@@ -15,6 +16,8 @@ DELIBERATELY_WRONG = re.compile(
     r"(?<![a-z])(?:no.?such|(?:non|not|does.?n.?t).?exist|not.?found|(?:invalid|missing|bogus|wrong|typo)(?![a-z0-9]))",
     re.IGNORECASE,
 )
+COPY_MARKER = ".cluster-viz-unknown-files"
+"""A file in a directory into which unknown files were copied. It stays with a volume, so other containers see it too."""
 LENGTH_MIN, REPLACED_LENGTH_MIN = 4, 7  # a shorter name is one letter away from too many real ones
 
 
@@ -57,16 +60,23 @@ def is_unknown_image(spec: Spec) -> bool:
 def assume_in_image(system: System, path: str) -> bool:
     """Return whether a missing file is taken to be one of the unknown image's own, and if so, report that.
 
-    The contents of volumes and of /tmp are known, and a command of `kubectl exec` sees the files as they are.
+    The contents of volumes and of /tmp are known, except in a directory that has received unknown files.
+    A command of `kubectl exec` sees the files as they are.
     """
     if not is_unknown_image(system.spec) or system.origin == EXEC or is_deliberately_wrong(path):
         return False
     absolute = normpath(join(system.getcwd(), path))
     known_directories = ("/tmp", *(mount.path for mount in system.spec.mounts))
-    if any(f"{absolute}/".startswith(f"{each}/") for each in known_directories) or system.kind_of(absolute):
+    is_known = any(f"{absolute}/".startswith(f"{each}/") for each in known_directories)
+    if system.kind_of(absolute) or (is_known and not any(map(system.kind_of, copy_markers(absolute)))):
         return False
     report(system, f"the files of the image {system.spec.image} are unknown; assuming that it has {absolute}")
     return True
+
+
+def copy_markers(path: str) -> list[str]:
+    """Return the files of which one exists if a directory above `path` has received unknown files."""
+    return [str(each / COPY_MARKER) for each in PurePosixPath(path).parents]
 
 
 def report(system: System, message: str) -> None:

@@ -15,12 +15,13 @@ from core.linux.kernel.filesystem import FileSystem
 from core.linux.kernel.inodes import WHITEOUT, parent_of
 from core.linux.kernel.overlay import Overlay
 from core.linux.kernel.task import Task
-from core.linux.programs.assumptions import is_deliberately_wrong, is_misspelled, is_unknown_image
+from core.linux.programs.assumptions import copy_markers, is_deliberately_wrong, is_misspelled, is_unknown_image
 from core.linux.programs.servers import INTERPRETERS, OWN_BINARY, STAND_IN, STAND_IN_ENTRYPOINT
 
 FILES_UNKNOWN = "the files of the image {image} are unknown, so the real image may have this one"
 OMITTED = "only some files of the image {image} are simulated, so the real image may have {path}"
 NOT_CREATED = "a stand-in runs in place of the image {image}, whose real program may create {path}"
+COPIED = "the files that were copied from an unknown image may include {path}"
 NO_REAL_WORK = "a stand-in runs in place of the image {image}, so this command may succeed with the real program"
 NO_PROGRAM = "cluster-viz: no simulated program named {command} is on the PATH; enter help for an overview"
 IN_CONTAINER = (
@@ -70,6 +71,9 @@ def file_notice(task: Task, path: str) -> str:
     """Like `image_notice`, and also for a path that a program would create if it were not a stand-in."""
     files = task.overlay_at("")
     writer = next(filter(_runs_stand_in, _writers(task, path)), None)
+    is_copied = any(files.get(each) is not None for each in copy_markers(path))
+    if is_copied and not _is_users_error(files, path):
+        return COPIED.format(path=path)
     if writer is None or _is_users_error(files, path):
         return image_notice(files, path)
     return NOT_CREATED.format(image=writer.spec.image, path=path)

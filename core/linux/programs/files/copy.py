@@ -3,13 +3,14 @@
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass
+from posixpath import dirname
 
 from core.linux.kernel.calls import System
 from core.linux.kernel.calls.files import Stat
 from core.linux.kernel.errors import Errno, SystemCallError
 from core.linux.kernel.filesystem import WRITE
 from core.linux.kernel.inodes import DEVICE, DIRECTORY, EXECUTABLE, FILE, SYMLINK
-from core.linux.programs.assumptions import assume_in_image
+from core.linux.programs.assumptions import COPY_MARKER, assume_in_image
 from core.linux.programs.files.create import make_parents
 from core.linux.programs.files.modes import apply_mode
 from core.linux.programs.files.owners import parse_owner
@@ -62,12 +63,15 @@ class Copier:
     def _create_placeholder(self, target: str, is_directory: bool) -> None:
         """Stand in for the copy of a file of an unknown image. It can be run, because it often is the image's program."""
         system = self.tool.system
-        if "*" in base_name(target) or system.kind_of(target):
-            return
+        is_pattern = "*" in base_name(target)
         try:
-            if is_directory:
+            if is_directory and not is_pattern and not system.kind_of(target):
                 system.mkdir(target)
-            else:
+            directory = dirname(target) or "." if is_pattern else target
+            if system.kind_of(directory) == DIRECTORY:
+                text = f"cluster-viz: the files that were copied here from the image {system.spec.image} are unknown\n"
+                system.write_file(join(directory, COPY_MARKER), text)
+            elif not is_pattern and not system.kind_of(target):
                 system.write_file(target, f"{EXECUTABLE}{OWN_BINARY}\n", permissions=0o755)
         except SystemCallError as error:
             self.tool.cannot("create", target, error)
