@@ -11,6 +11,7 @@ from core.kubernetes.apiserver.access.authorization import Attributes, authorize
 from core.kubernetes.apiserver.access.shells import record_shell
 from core.kubernetes.apiserver.admission.connections import needs_admission
 from core.kubernetes.apiserver.http import bodies, nodestats, podlogs, query
+from core.kubernetes.apiserver.http.addon_warnings import addon_warnings
 from core.kubernetes.apiserver.http.directory import Entry
 from core.kubernetes.apiserver.http.incoming import Incoming
 from core.kubernetes.apiserver.http.negotiation import Form
@@ -206,7 +207,8 @@ def respond(
         raise BadRequest(BAD_INCLUDE.format(include=include))
     content = shown(found, asked.form, row, now.client_time, include, many=asked.verb in OF_MANY)
     response = of_object(content, asked.form, code=request.code, pretty=asked.pretty)
-    response.headers += warnings((*deprecation_warnings(row), *decode_warnings, *request.warnings))
+    hints = addon_warnings(request, server.cache.registry)
+    response.headers += warnings((*deprecation_warnings(row), *decode_warnings, *request.warnings, *hints))
     return response
 
 

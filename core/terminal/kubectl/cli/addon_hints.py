@@ -1,9 +1,10 @@
-"""Explains why the real kubectl has failed on a kind that the simulator lacks, or on one of Chaos Mesh or Litmus."""
+"""Explains why the real kubectl has failed on a kind that the simulator lacks, or on one of an add-on."""
 
 from contextlib import suppress
 from functools import partial
 
 from core.lib.chaos_mesh.kinds import GROUP, LITMUS_GROUP
+from core.lib.kube import gateways
 from core.lib.kube.errors import ApiError
 from core.lib.kube.missing_kinds import MISSING, notice_for_name
 from core.lib.language import translate_noted
@@ -14,7 +15,7 @@ from core.terminal.kubectl.manifest.kind_hints import hint_for
 from core.terminal.kubectl.process import Process
 from core.terminal.kubectl.threads import in_thread
 
-GROUPS = frozenset({GROUP, LITMUS_GROUP, *(row.group for row in MISSING)})
+GROUPS = frozenset({GROUP, gateways.GROUP, LITMUS_GROUP, *(row.group for row in MISSING)})
 NAMING_A_TYPE = ("annotate", "delete", "describe", "explain", "get", "label", "patch", "wait")
 """The verbs whose first argument is a resource type."""
 

@@ -359,6 +359,12 @@ def test_unknown_kind_is_named(kubectl: Kubectl) -> None:
     assert 'no matches for kind "Pd" in version "v1"' in kubectl("apply", "-f", "-", stdin=typo, ok=False)
 
 
+def test_a_gateway_names_its_add_on(kubectl: Kubectl) -> None:
+    gateway = "{apiVersion: gateway.networking.k8s.io/v1, kind: Gateway, metadata: {name: web}}"
+    assert "/usr/share/addons/gateway-api.yaml" in kubectl("apply", "-f", "-", stdin=f"---\n{gateway}", ok=False)
+    assert "Warning" not in kubectl("get", "customresourcedefinitions")
+
+
 @pytest.mark.soak
 def test_server_side_apply_and_its_conflicts(kubectl: Kubectl) -> None:
     deployment = ("create", "deployment", "own", "--image=registry.k8s.io/pause:3.10", "--dry-run=client", "-o", "yaml")
