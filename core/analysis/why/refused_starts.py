@@ -48,6 +48,9 @@ def _mount_point(view: View, pod: Subject, container: ContainerReport, record: C
     for index, mount in enumerate(container.spec.get("volumeMounts") or ()) if is_disk else ():
         if mount["mountPath"].rstrip("/") == directory and not (mount.get("subPath") or mount.get("subPathExpr")):
             text = tr("The data directory is the root of the volume {name}, which has lost+found", name=mount["name"])
+            text += ". " + tr(
+                "This cluster's volumes are formatted disks, as in a cloud. On minikube and kind, the same file works"
+            )
             advice = tr("Set the mount's subPath to {name}, so that the server gets an empty directory.", name=SUB_PATH)
             field = pod.field_at(*container.path, "volumeMounts", index, "subPath")
             clause = with_field(view, fails(text, pod.address, "volumeMounts"), field, "", "", advice)

@@ -156,7 +156,8 @@ PROBES = {
 }
 SERVERS = {
     "mount-point": (
-        "is the root of the volume v, which has lost+found. See spec.template.spec.containers[0].volumeMounts[0].subPath "
+        "is the root of the volume v, which has lost+found. This cluster's volumes are formatted disks, as in a cloud. "
+        "On minikube and kind, the same file works. See spec.template.spec.containers[0].volumeMounts[0].subPath "
         "in Deployment web. Set the mount's subPath to data, so that the server gets an empty directory",
         mounting("/var/lib/postgresql/data", "persistentVolumeClaim: {claimName: data}", f"{POSTGRES}, {PASSWORD}"),
         claim("data"),
