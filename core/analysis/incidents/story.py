@@ -69,7 +69,7 @@ class Story:
     """An incident in the viewer's language. A text is empty if there is nothing to report.
 
     cause, trigger   who changed what, and the later change that made it take effect
-    summary          the first step that names a field, or else the first step
+    summary          the first step that names a field, or else the first step that is no assumption
     mismatches       the fields to look at, each with the value that it needs and the one that was found
     advice           what the user must do or decide
     undone           what a part that is down leaves undone
@@ -131,7 +131,7 @@ def story_of(view: ClusterView, incident: Incident) -> Story:
         cause=cause_text(incident),
         trigger=change_text(incident.trigger) if incident.trigger else "",
         steps=tuple(StoryStep(*each[:3], time) for each, time in zip(clauses, times, strict=True)),
-        summary=max(clauses, key=lambda each: bool(each.mismatch)).text if clauses else "",
+        summary=max(clauses, key=lambda each: (bool(each.mismatch), not each.is_assumption)).text if clauses else "",
         mismatches=tuple(mismatches.values()),
         advice=" ".join(dict.fromkeys(filter(None, advice))),
         still_works=" ".join(still_working(view, incident, mismatches)),

@@ -21,6 +21,7 @@ from core.analysis.why.floods import OVERLOADED
 from core.analysis.why.formatting import capitalized
 from core.analysis.why.leader import LEADS
 from core.analysis.why.slow_service import FAILING, SLOW, autoscaler_check
+from core.analysis.why.stand_in_causes import assumptions_first
 from core.analysis.why.subjects import ETCD, Subject
 from core.analysis.why.symptoms import NOT_READY
 from core.journal.traffic import is_failing
@@ -186,15 +187,16 @@ def select_steps(view: ClusterView, sections: list[Section], title: str) -> list
     for section in sections:
         for number, clause in enumerate(section.clauses):
             is_decisive = section.is_root and (not number or bool(clause.message or clause.fields))
-            rank = 0 if clause.mismatch else 1 if is_decisive else 2 if section.is_root else 3 + bool(number)
+            is_needed = clause.mismatch or clause.is_assumption
+            rank = 0 if is_needed else 1 if is_decisive else 2 if section.is_root else 3 + bool(number)
             text = about_workloads(view, clause.text, clause.message)
             lacks_name = _words(section.name.rpartition(" ")[2]) - _words(text.partition(". ")[0])
-            if lacks_name and not number and len(sections) > 1:
+            if lacks_name and not number and len(sections) > 1 and not clause.is_assumption:
                 text = f"{section.name}: {text}"
             if len(_words(text.lower()) - _words(title.lower())) > 1:  # it adds more than a verb
                 ranks.setdefault(text, (rank, clause._replace(text=text)))
     kept = sorted(ranks, key=lambda text: ranks[text][0])[:STEPS_MAX]
-    return [clause for text, (_, clause) in ranks.items() if text in kept]
+    return assumptions_first(clause for text, (_, clause) in ranks.items() if text in kept)
 
 
 def about_workloads(view: ClusterView, text: str, quoted: str = "") -> str:

@@ -81,6 +81,7 @@ class Clause(NamedTuple):
     is_notice  it is no reason for the symptom, but reports that something which the user wrote has no effect
     advice    what to do if no clause blames a field, as when the mistake is in a typed command
     is_further  it is about a further failing container, and no reason for the clauses about the first
+    is_assumption  it states what a stand-in is assumed to do, which may be the cause (`stand_in_causes.py`)
     role      the job that the user has taken over, if the clause reports that its work is not done yet
     """
 
@@ -96,6 +97,7 @@ class Clause(NamedTuple):
     advice: str = ""
     is_further: bool = False
     role: ManualRole | None = None
+    is_assumption: bool = False
 
 
 class Next(NamedTuple):
@@ -169,6 +171,11 @@ def clause(
 
 
 holds, waits, fails = (partial(clause, verdict) for verdict in Verdict)
+
+
+def assumes(text: str, subject: str, what: str = "") -> Clause:
+    """Return an assumption about a stand-in that may be the cause of a failure."""
+    return holds(text, subject, what)._replace(is_assumption=True)
 
 
 def worst(clauses: tuple[Clause, ...]) -> Verdict:

@@ -13,6 +13,7 @@ from core.analysis.why.containers import without_commands
 from core.analysis.why.held_work import without_empty_promises
 from core.analysis.why.missing_defaults import with_missing_default
 from core.analysis.why.questions import about
+from core.analysis.why.stand_in_causes import assumptions_first, without_blame
 from core.analysis.why.subjects import Subject, UnknownSubject, subject_at
 from core.analysis.why.symptoms import NOT_READY, UNREADABLE
 from core.analysis.why.view import View
@@ -51,7 +52,7 @@ def chain_of(found: list[tuple[Subject, Answer]]) -> Chain | None:
         reason = found[0][1].because or found[0][0].address
         clauses.append(waits(NOT_READY.statement_about(reason.rpartition("/")[2]), reason, "status"))
     steps.sort(key=lambda step: (step.after is None, step.after or 0.0))
-    return Chain(found[0][1].symptom.asked(), tuple(clauses), tuple(steps))
+    return Chain(found[0][1].symptom.asked(), tuple(assumptions_first(clauses)), tuple(steps))
 
 
 def answers(view: View, subject: Subject) -> Iterator[tuple[Subject, Answer]]:
@@ -93,6 +94,7 @@ def _first_answer(view: View, subject: Subject) -> Answer | None:
     found = next(filter(None, (question.why(view, subject) for question in about(subject))), None)
     if found is not None and subject.obj:
         found = without_empty_promises(view, with_missing_default(view, subject, found))
+        found = without_blame(view, found)
     if found is None or view.shows_commands or subject.kind not in ("pods", "jobs.batch"):
         return found
     pod = template_of(subject.obj) | {"metadata": subject.obj["metadata"]}

@@ -7,12 +7,14 @@ from typing import NamedTuple
 from core.analysis.readmodel.cluster_view import no_disk
 from core.analysis.readmodel.history import path_of
 from core.analysis.why import image, restarting
-from core.analysis.why.answer import Clause, Correction, Evidence, fails, holds
+from core.analysis.why.answer import Clause, Correction, Evidence, answer, fails, holds
 from core.analysis.why.containers import reported
 from core.analysis.why.formatting import quoted
 from core.analysis.why.mismatches import CORRECT_COMMAND, editable_field
 from core.analysis.why.shared_sentences import NO_SUITABLE_NODE
+from core.analysis.why.stand_in_causes import without_blame
 from core.analysis.why.subjects import Subject, address_of
+from core.analysis.why.symptoms import in_status
 from core.analysis.why.unknown_image import assumptions
 from core.analysis.why.view import Objects, View
 from core.lib.kube.objects import Key, Obj, condition, controller_of, is_deleting, is_true, key_of
@@ -74,7 +76,8 @@ def last_failure(view: View, pods: list[DeletedPod]) -> list[Clause]:
             status = summary(pod.obj).word
             text = tr("Its Pod {name} was deleted. Its last status was {status}", name=pod.name, status=status)
             evidence = Evidence(pod.address, "status", each.time - BEFORE_DELETION)
-            clauses = holds(text, pod.address), *reasons, *assumptions(pod.obj)
+            found = answer(in_status(status), holds(text, pod.address), *reasons, *assumptions(pod.obj))
+            clauses = without_blame(known, found).clauses
             return [_in_template(known, pod, clause)._replace(evidence=evidence) for clause in clauses]
     return []
 

@@ -10,6 +10,7 @@ from core.lib.language.durations import span
 MIB = 1 << 20
 PODS_READY = marked("{ready} of {total} Pods ready")
 NAMED_MAX = 3
+QUOTE_MAX = 400  # characters, which take a quarter of a small pane
 
 
 def ago(seconds: float | None) -> str:
@@ -23,7 +24,12 @@ def sentence(text: str) -> str:
 
 
 def quoted(message: str) -> str:
-    """A real cluster's message stays English; another language sets it off from its own words."""
+    """A real cluster's message stays English; another language sets it off from its own words.
+
+    A long message keeps both ends: the start names the action, and the end has the error.
+    """
+    if len(message) > QUOTE_MAX:
+        message = f"{message[: QUOTE_MAX // 2]} … {message[-QUOTE_MAX // 2 :]}"
     return trc("words of the cluster itself", "{message}", message=message)
 
 

@@ -44,6 +44,7 @@ RESTARTED = Symptom(marked("Why was it restarted?"), marked("{subject} was resta
 PROBED = re.compile(PROBE_KILLED.format(name=r"(\S+)", kind=r"(\w+)", restarted=""), re.IGNORECASE)
 UNHEALTHY = re.compile(r"(Liveness|Startup) probe failed")
 HOOK_ACTION = re.compile(r"""(?<=^command ').*(?='\sexited\swith\s)|(?<=^Get ")[^"]*""")
+REPEATED_OUTPUT = ', message: "'  # after this, the kubelet's Event has a hook's output a second time
 SAME_TIME = 2.0  # seconds between a fault and the exit that it causes
 LOOP_RESTARTS = 2  # after which a container that runs again counts as being in a crash loop
 RECOVERY_SECONDS = 30  # by which a container must outlast its previous run to count as recovered
@@ -162,7 +163,8 @@ def _killed(
 ) -> Iterator[Clause]:
     """Yield the hook or probe for which the kubelet stopped a container."""
     if record and (error := prober.hook_result(record, prober.POST_START)):
-        error = EXEC_WRAPPING.sub("", " ".join(error.rpartition(" - error: ")[2].split()))
+        error = error.rpartition(" - error: ")[2].partition(REPEATED_OUTPUT)[0]
+        error = EXEC_WRAPPING.sub("", " ".join(error.split()))
         if not view.shows_commands:
             error = HOOK_ACTION.sub("…", error)
         error = view.secrets.masked_output(pod.obj, error)

@@ -4,21 +4,23 @@ from collections.abc import Iterable, Iterator
 from functools import partial
 
 from core.analysis.readmodel.packet_ends import is_up
-from core.analysis.references.model import Kind, Reference, State
+from core.analysis.references.model import Field, Kind, Reference, State
 from core.analysis.references.table import references_of
 from core.analysis.why import loopback, old_ports
 from core.analysis.why.answer import Answer, Clause, answer
 from core.analysis.why.containers import reported
 from core.analysis.why.corrections.ports import with_protocol
 from core.analysis.why.formatting import short_list
-from core.analysis.why.mismatches import reference_clause, wrong_field
+from core.analysis.why.mismatches import reference_clause, with_advice, with_correction, wrong_field
 from core.analysis.why.request_paths import dropping_policy, pods_of
 from core.analysis.why.shared_sentences import ALL_ADDRESSES, NO_SERVER
 from core.analysis.why.subjects import Subject
 from core.analysis.why.symptoms import Symptom
 from core.analysis.why.unknown_image import listeners_of, port_assumption
+from core.analysis.why.unusable_probes import action_of
 from core.analysis.why.view import View
 from core.kubernetes.controllers.network.endpointutil import target_port
+from core.kubernetes.kubelet import prober
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import is_ready, node_of
 from core.lib.kube.unknown_images import unknown_containers
@@ -122,4 +124,31 @@ def _clause(view: View, reference: Reference, port: Obj, pod: Obj) -> Clause | N
         advice = tr("Check the protocol of the Service's port.")
     clause = reference_clause(view, reference, text, advice)
     clause = with_protocol(view, clause, reference.source, number, found.split(", ")) if number else clause
+    if reference.state == State.UNKNOWN and number and found:
+        clause = _at_stand_in(view, clause, reference.source, number, pod)
     return clause._replace(evidence=clause.evidence._replace(what="spec.ports"))
+
+
+def _at_stand_in(view: View, clause: Clause, target: Field, number: int, pod: Obj) -> Clause:
+    """containerPort has no effect, so it can be the wrong one. A probe does, so its port is taken to be right."""
+    service = view.objects.get(*target.address) or {}
+    targeted = {target_port(each, pod) for each in service["spec"]["ports"]}
+    port = _confirmed_port(pod)
+    if port and port not in targeted and not other_ports(view, pod, port):
+        advice = tr("The container declares and probes port {port}, so set targetPort to {port}.", port=port)
+        return with_correction(with_advice(clause, advice), target, port)
+    advice = tr(
+        "If the real server listens on port {port}, add that port to the stand-in. Otherwise, correct targetPort.",
+        port=number,
+    )
+    return with_advice(clause, advice)
+
+
+def _confirmed_port(pod: Obj) -> int | None:
+    """Return the one port that the probes of a Pod's stand-ins use, if its container also declares it."""
+    probed, declared = set(), set()
+    for container in (each for each in pod["spec"]["containers"] if each["name"] in unknown_containers(pod)):
+        actions = (action_of(container, kind)[1] for kind in prober.KINDS)
+        probed |= {prober.port_of(container, action) for action in actions if "port" in action}
+        declared |= {each["containerPort"] for each in container.get("ports") or ()}
+    return int(probed.pop()) if len(probed) == 1 and probed <= declared else None

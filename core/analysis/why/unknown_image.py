@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator
 
-from core.analysis.why.answer import Answer, Clause, answer, holds
-from core.analysis.why.containers import reported
+from core.analysis.why.answer import Answer, Clause, answer, assumes, holds
+from core.analysis.why.containers import ContainerReport, reported
 from core.analysis.why.ownership import controlled_by
 from core.analysis.why.subjects import Subject, address_of
 from core.analysis.why.symptoms import Symptom
@@ -14,6 +14,7 @@ from core.lib.kube.pods import containers_of, node_of
 from core.lib.kube.unknown_images import unknown_containers
 from core.lib.language import marked, tr
 from core.linux.kernel.state import Listener
+from core.linux.programs.tool import NOT_FOUND
 
 STAND_IN = Symptom(marked("What does it run?"), marked("{subject} runs a stand-in"))
 
@@ -35,9 +36,14 @@ def assumptions(pod: Obj) -> Iterator[Clause]:
             image=image,
         )
         yield holds(text, address, "status.conditions")
-        if container.last_end.get("reason") == START_ERROR or container.last_end.get("exitCode") == 127:
+        if lacks_command(container):
             text = tr("That the image lacks the command is an assumption, based on the command's name or directory")
             yield holds(text, address, f"spec.containers[{container.name}].command")
+
+
+def lacks_command(container: ContainerReport) -> bool:
+    """Return whether the runtime or the shell did not find a container's command."""
+    return container.last_end.get("reason") == START_ERROR or container.last_end.get("exitCode") == NOT_FOUND
 
 
 def listeners_of(view: View, pod: Obj) -> list[Listener]:
@@ -53,11 +59,11 @@ def port_assumption(view: View, pod: Obj) -> Iterator[Clause]:
     if handlers and "stand-in/connection" not in handlers:
         return
     if container := next(
-        (each for each in containers_of(pod["spec"]) if each["name"] in names and "ports" in each), None
+        (each for each in containers_of(pod["spec"]) if each["name"] in names and (handlers or "ports" in each)), None
     ):
         text = tr(
-            "This is an assumption: cluster-viz does not know the image {image}, and opens the ports that its "
-            "container declares. On a real cluster, containerPort does not open or close a port",
+            "A stand-in runs in place of {image}, and its ports are an assumption. "
+            "On a real cluster, containerPort does not open or close a port",
             image=container["image"],
         )
-        yield holds(text, address_of("pods", key_of(pod)), f"spec.containers[{container['name']}].ports")
+        yield assumes(text, address_of("pods", key_of(pod)), f"spec.containers[{container['name']}].ports")

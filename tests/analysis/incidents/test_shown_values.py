@@ -81,7 +81,7 @@ def test_a_killed_member_is_listed_once():
 @pytest.mark.parametrize(("wanted", "found"), [("", "a"), ("a", "")])
 def test_an_unknown_end_of_a_mismatch_is_left_out(wanted, found):
     html = render_to_string("dashboard/incident_fix.html", {"mismatches": [{"wanted": wanted, "found": found}]})
-    assert ["Wanted" in html, "Found" in html] == [bool(wanted), bool(found)]
+    assert ["Asks for" in html, "Found" in html] == [bool(wanted), bool(found)]
 
 
 def test_a_pod_can_have_any_owner():

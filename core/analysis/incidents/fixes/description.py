@@ -8,7 +8,7 @@ from dataclasses import replace
 from core.analysis.incidents.changes import fields_of
 from core.analysis.incidents.fixes.calls import Call
 from core.analysis.incidents.fixes.kubectl import command_of
-from core.analysis.incidents.fixes.model import Edit, Fix, ObjectDiff, Operation, Topic, Verb
+from core.analysis.incidents.fixes.model import Edit, Fix, ObjectDiff, Operation, SearchResult, Topic, Verb
 from core.analysis.incidents.fixes.remedies import REMEDIES
 from core.analysis.incidents.fixes.repeats.model import Repeat
 from core.analysis.incidents.fixes.secret_commands import secret_command
@@ -124,6 +124,16 @@ def untried_text(topic: Topic) -> str:
     if topic == Topic.INCIDENT:
         return tr("No fix found: no change can be reverted, and no edit is clearly right.")
     return tr("No fix found: no edit is clearly right.")
+
+
+def with_assumptions(result: SearchResult, assumed: Sequence[Clause]) -> SearchResult:
+    """Start each text of a result with what a stand-in is assumed to do."""
+
+    def started(text: str) -> str:
+        return text and " ".join([*(each.text for each in assumed), text])
+
+    fix, step = (each and replace(each, result=started(each.result)) for each in (result.fix, result.first_step))
+    return result._replace(fix=fix, reason=started(result.reason), first_step=step)
 
 
 def reasons_in(clauses: Sequence[Clause]) -> list[str]:

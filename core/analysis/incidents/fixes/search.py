@@ -9,6 +9,7 @@ from typing import NamedTuple, TypeVar
 
 from core.analysis.incidents.changes import Action, Change
 from core.analysis.incidents.detection import detect
+from core.analysis.incidents.explanations import steps_of
 from core.analysis.incidents.fixes.applying import perform
 from core.analysis.incidents.fixes.calls import Call
 from core.analysis.incidents.fixes.description import (
@@ -24,6 +25,7 @@ from core.analysis.incidents.fixes.description import (
     result_text,
     success_text,
     untried_text,
+    with_assumptions,
 )
 from core.analysis.incidents.fixes.first_steps import failures_on, is_progress
 from core.analysis.incidents.fixes.goals import CallGoal, call_clauses
@@ -49,9 +51,11 @@ from core.analysis.incidents.fixes.verification import AHEAD, STEP, Goal, Outcom
 from core.analysis.incidents.repairs import WITH_PODS, mounted_claims, stops_workload
 from core.analysis.incidents.undo import verify_undo
 from core.analysis.references.model import Field
+from core.analysis.why.chains import chain_of
 from core.analysis.why.corrections.fields import value_at
 from core.analysis.why.formatting import short_list
 from core.analysis.why.similarity import is_near
+from core.analysis.why.stand_in_causes import has_nothing_to_correct
 from core.lib.kube.errors import ApiError
 from core.lib.kube.grouping import group_by
 from core.lib.kube.objects import Obj
@@ -117,7 +121,7 @@ Steps = Generator[Progress, None, Attempt | None]
 def search(inputs: Inputs) -> Iterator[Progress | SearchResult]:
     """Yield the progress, and then the result."""
     with speaking(inputs.language):
-        result = yield from _Search(inputs).run()
+        result = yield from _Search(inputs).run_with_assumptions()
     yield result
 
 
@@ -136,6 +140,15 @@ class _Search:
         self.attempts: list[Attempt] = []
         self.proposed: list[Attempt] = []  # the latest series of proposals; each try adds an edit to the one before
         self.gave_up = False
+
+    def run_with_assumptions(self) -> Generator[Progress, None, SearchResult]:
+        """A copy runs the same stand-ins, so it cannot show that a field which only they refuse is wrong."""
+        chains = (chain_of(steps_of(self.view, subject)) for subject in sorted(self.inputs.subjects))
+        clauses = [clause for chain in chains if chain for clause in chain.clauses]
+        assumed = [each for each in clauses if each.is_assumption][:1]
+        if has_nothing_to_correct(clauses) and not self.inputs.fault:
+            return with_assumptions(SearchResult(None, assumed[0].advice), assumed)
+        return with_assumptions((yield from self.run()), assumed)
 
     def run(self) -> Generator[Progress, None, SearchResult]:
         if self.untested and self.inputs.topic == Topic.CALL:

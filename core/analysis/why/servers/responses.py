@@ -1,6 +1,6 @@
 """The reasons that need no file and no other server: a route, a method, a login, an option, or the server's own state."""
 
-from core.analysis.why.answer import Clause, fails, holds, waits
+from core.analysis.why.answer import Clause, assumes, fails, holds, waits
 from core.analysis.why.formatting import quoted, short_list
 from core.analysis.why.log_lines import last_line
 from core.analysis.why.mismatches import with_correction, with_field
@@ -264,10 +264,10 @@ def stand_in(request: Unserved) -> Finding:
             "A stand-in runs in place of {image}, and understands only HTTP. The real server may serve this",
             image=image,
         )
-        return Finding((holds(text, *request.proof),))
+        return Finding((assumes(text, *request.proof),))
     text = tr(
         "A stand-in runs in place of {image}. It assumes from the words in {path} that the real server lacks this path",
         image=image,
         path=request.shown(request.reason.about),
     )
-    return Finding((holds(text, *request.proof),), blames_request=True)
+    return Finding((assumes(text, *request.proof),), blames_request=True)

@@ -6,7 +6,7 @@ from itertools import islice
 from posixpath import basename, dirname, relpath
 
 from core.analysis.why import exits, mounted_files
-from core.analysis.why.answer import Clause, fails, holds, waits
+from core.analysis.why.answer import Clause, assumes, fails, holds, waits
 from core.analysis.why.containers import ContainerReport
 from core.analysis.why.log_lines import ERROR, LINE_MAX, LINES_READ
 from core.analysis.why.mismatches import with_correction, with_field
@@ -141,7 +141,7 @@ def _unfinished(
             image=writer.spec["image"],
             **values,
         )
-        yield holds(text, pod.address, "spec.containers")
+        yield assumes(text, pod.address, "spec.containers")
         return
     if error := _last_error(request, writer):
         text = tr("Container {writer} should write {file}, but logs “{line}”", line=error, **values)

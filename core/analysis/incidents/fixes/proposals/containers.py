@@ -128,7 +128,8 @@ def probe_path(inputs: Inputs, reference: Reference) -> Iterator[Proposal]:
     source, field = reference.source, (*reference.source.path[:-1], "path")
     pod = inputs.get(*source.address) or {}
     written = value_at(pod, field)
-    if not written or not _has_failed(inputs, pod, source, "statuscode: 404"):
+    is_assumed = value_at(pod, source.path[:3])["name"] in unknown_containers(pod)  # the real server may have the path
+    if not written or is_assumed or not _has_failed(inputs, pod, source, "statuscode: 404"):
         return
     settings = " ".join(text for _, text, _ in settings_of(inputs.view, PodSource(Field.of(PODS, pod), pod)))
     if re.search(rf"{re.escape(written)}\b", settings):  # something is meant to provide this path
