@@ -53,7 +53,6 @@ def deploy(manifests: Manifests, options: Options) -> Baseline:
 def plan_for(manifests: Manifests, options: Options) -> tuple[Plan, Nodes]:
     """Return the objects and nodes to create. This needs no cluster. Raises BadInput."""
     plan = selected_plan(manifests)
-    plan.assumptions += manifests.skipped
     if plan.invalid:
         raise BadInput(plan.invalid)
     require_workloads(plan)

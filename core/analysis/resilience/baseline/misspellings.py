@@ -52,7 +52,7 @@ def _similar(plan: Plan, missing: Document, used: Collection[str]) -> Iterator[D
             is_alike = is_near(missing.name, other.name) or has_same_stem(missing.name, other.name)
             is_meant = is_typo(missing.name, other.name) or (is_unused and is_alike)
         else:
-            is_meant = is_unused and other.name == missing.name and (has_same_kind or has_same_namespace)
+            is_meant = other.name == missing.name and (has_same_kind or (has_same_namespace and is_unused))
         if is_meant:
             yield other
 

@@ -1,6 +1,7 @@
-"""Reads the input of a report from files, folders, kustomizations or standard input.
+"""Reads the input of a report or an import: files, folders, archives, kustomizations, charts or standard input.
 
-`sources.py` provides the files, `reading.py` selects among them, and `parsing.py` finds their objects.
+`sources.py` and `archives.py` provide the files, `folders.py` selects among them, and `parsing.py` finds their objects.
+`contents.py` collects the result. Only an input above a limit, or one without any object, is refused as a whole.
 
 Start with: `reading.py`.
 """

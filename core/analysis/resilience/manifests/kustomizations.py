@@ -6,9 +6,11 @@ import re
 from collections.abc import Callable, Iterator
 from contextvars import Context
 from dataclasses import dataclass, field, replace
+from functools import cached_property
 from typing import cast
 
 from core.analysis.resilience.manifests import real_kustomize, sources
+from core.analysis.resilience.manifests.contents import Contents
 from core.analysis.resilience.manifests.model import BadInput, Document, bad_input
 from core.analysis.resilience.manifests.parsing import Parser
 from core.analysis.resilience.masks import Redactor
@@ -46,6 +48,7 @@ UNSUPPORTED = noted("the built-in Kustomize lacks the field {field}; pass the ou
 NOT_ALLOWED = noted("cluster-viz does not support the field {field}; pass the output of kubectl kustomize instead")
 TRY_KUBECTL = noted("{verbatim}; if kubectl kustomize builds this, install kubectl or pass its output")
 BUILT_IN = noted("No working kubectl was found, so the built-in Kustomize built these objects. Its result can differ.")
+NO_RESOURCE = noted("The kustomization names the file {name}, which is missing.")
 NO_ENVS = noted("The file {name} is missing. The keys that Pods name get placeholder values.")
 
 
@@ -66,7 +69,9 @@ class Inputs:
     files: dict[str, bytes]
     has_kubectl: bool
     secret_files: dict[str, Assumption] = field(default_factory=dict)  # each with the note for its absence
+    resource_files: dict[str, Assumption] = field(default_factory=dict)  # likewise
     notes: list[Assumption] = field(default_factory=list)
+    invalid: list[Assumption] = field(default_factory=list)
     cwd = "/"
     downloads = NoDownloads()
 
@@ -76,6 +81,9 @@ class Inputs:
         try:
             content = self.files[path] = self.read(path)
         except FileNotFoundError:
+            if path in self.resource_files:
+                self.invalid.append(self.resource_files[path])
+                return b""
             if path not in self.secret_files:
                 raise
             self.notes.append(self.secret_files[path])
@@ -86,7 +94,12 @@ class Inputs:
 
     async def list_directory(self, path: str) -> list[str]:
         """Return the names in a folder. Raises OSError."""
-        return self.source.names(path)
+        try:
+            return self.source.names(path)
+        except FileNotFoundError:
+            if path in self.resource_files:  # `read_file` lists it as missing
+                raise NotADirectoryError(path) from None
+            raise
 
     def _check_links(self, path: str) -> None:
         """The built-in Kustomize compares only the paths as they are written, so a link could lead to any file."""
@@ -111,10 +124,36 @@ class Inputs:
             raise bad_input(NOT_ALLOWED.format(field=error.field), file, line_of(error.field)) from None
         if not self.has_kubectl and (lacking := real_only(fields)):
             raise bad_input(UNSUPPORTED.format(field=lacking[0]), file, line_of(lacking[0]))
+        for index, name in enumerate(fields.get("resources", ())):
+            if name.endswith((".yaml", ".yml")):
+                note = Assumption(NO_RESOURCE.format(name=LOGIN.sub("", name)), file, line_of(f"resources[{index}]"))
+                self.resource_files[posixpath.normpath(posixpath.join(path, "..", name))] = note
         for index, generator in enumerate(fields.get("secretGenerator", ())):
             for name in generator.get("envs", ()):
                 note = Assumption(NO_ENVS.format(name=name), file, line_of(f"secretGenerator[{index}].envs"))
                 self.secret_files[posixpath.normpath(posixpath.join(path, "..", name))] = note
+
+
+class Builder:
+    """Loads the kustomizations of one source, and keeps their files in `contents`."""
+
+    def __init__(self, source: sources.Source, contents: Contents) -> None:
+        self.source = source
+        self.contents = contents
+
+    def load(self, path: str) -> Build:
+        """Raises BadInput."""
+        return Build(path, self.source, self._read, self._has_kubectl)
+
+    @cached_property
+    def _has_kubectl(self) -> bool:
+        return real_kustomize.is_available()
+
+    def _read(self, path: str) -> bytes:
+        file = self.source.label(path)
+        if file not in self.contents.files:
+            self.contents.keep(file, self.source.read(path))
+        return self.contents.files[file]
 
 
 class Build:
@@ -122,10 +161,11 @@ class Build:
 
     def __init__(self, path: str, source: sources.Source, read: Callable[[str], bytes], has_kubectl: bool) -> None:
         self.path = path
+        self.folder = posixpath.dirname(path)
         self.files: dict[str, bytes] = {}
         self._label = source.label
         self._inputs = Inputs(source, read, self.files, has_kubectl)
-        loading = load(Files(cast("Process", self._inputs)), posixpath.dirname(path))
+        loading = load(Files(cast("Process", self._inputs)), self.folder)
         context = Context()
         context.run(IS_INLINE.set, True)
         try:
@@ -139,6 +179,7 @@ class Build:
 
     def documents(self, parser: Parser) -> list[Document]:
         """Return the built objects, each with the location of its source. Raises BadInput."""
+        parser.invalid += self._inputs.invalid
         origins = [Document({}, self._label(self.path), Position(1))]
         for each in _included(self.root):
             for name in ("resources", "bases"):
@@ -158,10 +199,14 @@ class Build:
     def _objects(self) -> list[Obj]:
         if not self._inputs.has_kubectl:
             return build_objects(self.root)
+        parser = Parser()
         try:
-            return [each.obj for each in Parser().parse("", real_kustomize.render(self.root))]
-        except BadInput as error:  # its line is one of the output
-            raise Failed(error.problems[0].text) from None
+            documents = parser.parse("", real_kustomize.render(self.root))
+        except BadInput as error:
+            parser.invalid += error.problems
+        if parser.invalid:  # its line is one of the output
+            raise Failed(parser.invalid[0].text)
+        return [each.obj for each in documents]
 
     def _marked(self, entry: Source | Kustomization, parser: Parser, origins: list[Document]) -> Source | Kustomization:
         """Add the objects of a file to `origins`, and return the file with each object's index."""

@@ -1,4 +1,4 @@
-"""The input of a report: Kubernetes objects, each with its file and line."""
+"""The input of a report or an import: Kubernetes objects, each with its file and line."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
@@ -26,6 +26,10 @@ class BadInput(ValueError):
         return "\n".join(
             ": ".join(filter(None, (location(each), translate_noted(each.text)))) for each in self.problems
         )
+
+
+class TooLarge(BadInput):
+    """The input as a whole exceeds a limit."""
 
 
 def bad_input(text: str, file: str = "", line: int = 0) -> BadInput:
@@ -96,7 +100,7 @@ class Manifests:
     files     the original bytes of each file
     images    the text of each description, by the image's name
     untested  the templates and charts that could not be rendered
-    skipped   the files that are no manifests, or that another file replaces
+    skipped   the files and folders without manifests
     invalid   the documents that cannot be read
     """
 

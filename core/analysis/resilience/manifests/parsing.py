@@ -7,7 +7,7 @@ from itertools import chain, repeat
 from typing import Any
 
 from core.analysis.resilience.manifests import aliases
-from core.analysis.resilience.manifests.model import BadInput, Document, bad_input
+from core.analysis.resilience.manifests.model import BadInput, Document, TooLarge, bad_input
 from core.analysis.resilience.results import Assumption
 from core.lib.apimachinery.decode import check
 from core.lib.apimachinery.pasting import NO_BREAK_SPACE, yaml_mistake
@@ -35,6 +35,7 @@ INVALID = noted("invalid YAML or JSON: {verbatim}")
 IS_TEMPLATE = noted("this is a template; render it first, for example with helm template")
 NO_NAME = noted("the object needs metadata.name")
 NO_SEPARATOR = noted("a second object begins here; put a line with --- before it")
+NO_DEFINITIONS = noted("CustomResourceDefinitions are skipped, because their operators are not simulated.")
 DUPLICATE_KEY = noted("This key appears twice. The last value applies.")
 
 
@@ -43,32 +44,42 @@ class Unrendered(BadInput):
 
 
 class Parser:
-    """Parses the files of one input. `notes` collects what is doubtful but can be read."""
+    """Parses the files of one input. `notes` collects what is doubtful, and `invalid` what cannot be read."""
 
     def __init__(self) -> None:
         self.notes: list[Assumption] = []
+        self.invalid: list[Assumption] = []
         self._budget = aliases.Budget()
         self._count = 0
         self._separators = 0
 
     def parse(self, file: str, text: str) -> list[Document]:
-        """Return the objects of a file, and ignore its other documents. Raises BadInput."""
+        """Return the objects of a file, and ignore its other documents. Raises TooLarge, Unrendered."""
         if text.count("\n") > LINES_MAX:
-            raise bad_input(TOO_MANY_LINES.format(most=LINES_MAX), file)
+            raise TooLarge([Assumption(TOO_MANY_LINES.format(most=LINES_MAX), file)])
         self._separators += text.count("\n---")
         if self._separators > SEPARATORS_MAX:
-            raise bad_input(TOO_MANY.format(most=OBJECTS_MAX), file)
+            raise TooLarge([Assumption(TOO_MANY.format(most=OBJECTS_MAX), file)])
         is_from_helm = HELM_SOURCE.search(text) is not None
         documents = []
         for before, piece in pieces(DIRECTIVE.sub("", text) if text.startswith("%") else text):
             if DEFINITION.search(piece) and piece.count("\nkind:") <= 1:  # large, and of no use without its operator
+                if all(note.text != NO_DEFINITIONS for note in self.notes):
+                    self.notes.append(Assumption(NO_DEFINITIONS, file, before + 1))
                 continue
-            for value, position in self._values(file, before, piece):
-                for obj, place in _objects(file, value, position):
-                    documents.append(Document(obj, file, place, is_from_helm=is_from_helm))
-                    self._count += 1
-                    if self._count > OBJECTS_MAX:
-                        raise bad_input(TOO_MANY.format(most=OBJECTS_MAX), file, place.line)
+            try:
+                for value, position in self._values(file, before, piece):
+                    for obj, place in self._objects(file, value, position):
+                        documents.append(Document(obj, file, place, is_from_helm=is_from_helm))
+                        self._count += 1
+                        if self._count > OBJECTS_MAX:
+                            raise TooLarge([Assumption(TOO_MANY.format(most=OBJECTS_MAX), file, place.line)])
+            except TooLarge, Unrendered:
+                raise
+            except BadInput as error:
+                self.invalid += error.problems
+            if len(self.invalid) > OBJECTS_MAX:
+                raise TooLarge(self.invalid)
         return documents
 
     def _values(self, file: str, before: int, piece: str) -> Iterator[tuple[Any, Position]]:
@@ -82,7 +93,7 @@ class Parser:
                 yield value, position
                 before += text.count("\n")
         except aliases.OverBudget:
-            raise bad_input(TOO_MANY_VALUES.format(most=aliases.VALUES_MAX), file, before + 1) from None
+            raise TooLarge([Assumption(TOO_MANY_VALUES.format(most=aliases.VALUES_MAX), file, before + 1)]) from None
         except YamlError as error:
             line, message = syntax_error(before, piece, str(error))
             if TEMPLATE.search(piece.split("\n")[line - before - 1]) or TEMPLATE_STATEMENT.search(piece):
@@ -116,6 +127,29 @@ class Parser:
         self.notes += [Assumption(DUPLICATE_KEY, file, before + line) for line in numbers[:1]]
         return value
 
+    def _objects(self, file: str, value: Any, position: Position) -> Iterator[tuple[Any, Position]]:
+        """Yield an object, or the items of a list."""
+        match value:
+            case list():
+                for item, place in zip(value, chain(position.items, repeat(position)), strict=False):
+                    yield from self._objects(file, item, place)
+            case {"kind": str(kind), "items": list(items)} if kind.endswith("List"):
+                implied = {"apiVersion": value.get("apiVersion"), "kind": kind.removesuffix("List")}
+                typed = [implied | item for item in items if isinstance(item, dict)]
+                yield from self._objects(file, typed, position.fields.get("items", position))
+            case {"apiVersion": str(version)} if NOT_RESOURCES.fullmatch(version.rpartition("/")[0]):
+                return
+            case {"apiVersion": str(version), "kind": str(kind)} if kind:
+                metadata = value.get("metadata")
+                if isinstance(metadata, dict) and (metadata.get("name") or metadata.get("generateName")):
+                    yield value, position
+                elif find_by_kind(version, kind):
+                    self.invalid.append(Assumption(NO_NAME, file, position.line_of("metadata")))
+            case {"metadata": dict()} if value.keys() & {"apiVersion", "kind", "spec"}:
+                self.invalid.append(Assumption(NOT_AN_OBJECT, file, position.line))
+            case {"spec": dict()} if value.keys() & {"apiVersion", "kind"}:
+                self.invalid.append(Assumption(NOT_AN_OBJECT, file, position.line))
+
 
 def _check_keys(file: str, position: Position) -> None:
     """YAML reads an indentation of no-break spaces as a part of the key."""
@@ -123,25 +157,3 @@ def _check_keys(file: str, position: Position) -> None:
         if key.removeprefix("-").startswith("\xa0"):
             raise bad_input(NO_BREAK_SPACE, file, child.line)
         _check_keys(file, child)
-
-
-def _objects(file: str, value: Any, position: Position) -> Iterator[tuple[Any, Position]]:
-    """Yield an object, or the items of a list."""
-    match value:
-        case list():
-            for item, place in zip(value, chain(position.items, repeat(position)), strict=False):
-                yield from _objects(file, item, place)
-        case {"kind": str(kind), "items": list(items)} if kind.endswith("List"):
-            implied = {"apiVersion": value.get("apiVersion"), "kind": kind.removesuffix("List")}
-            typed = [implied | item for item in items if isinstance(item, dict)]
-            yield from _objects(file, typed, position.fields.get("items", position))
-        case {"apiVersion": str(version)} if NOT_RESOURCES.fullmatch(version.rpartition("/")[0]):
-            return
-        case {"apiVersion": str(version), "kind": str(kind)} if kind:
-            metadata = value.get("metadata")
-            if isinstance(metadata, dict) and (metadata.get("name") or metadata.get("generateName")):
-                yield value, position
-            elif find_by_kind(version, kind):
-                raise bad_input(NO_NAME, file, position.line_of("metadata"))
-        case {"metadata": dict()} if value.keys() & {"apiVersion", "kind", "spec"}:
-            raise bad_input(NOT_AN_OBJECT, file, position.line)

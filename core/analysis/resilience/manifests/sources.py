@@ -9,7 +9,8 @@ from typing import Protocol
 
 from core.terminal.kubectl.cli.files import BYTES_MAX
 
-SKIPPED_FOLDERS = ("node_modules", "__MACOSX")
+SKIPPED_FOLDERS = ("node_modules", "__MACOSX", "site-packages")
+MANIFEST_FOLDERS = (".k8s", ".kubernetes", ".helm", ".deploy")  # read although they are hidden
 
 
 class Source(Protocol):
@@ -85,8 +86,9 @@ class Upload:
 
     def walk(self, folder: str) -> Iterator[str]:
         """The folder that the user has dropped can itself be hidden."""
+        prefix = posixpath.join(folder, "")
         for path in self.files:
-            if path.startswith(folder) and all(map(_is_visible, path.split("/")[2:])):
+            if path.startswith(prefix) and all(map(_is_visible, path.removeprefix(prefix).split("/"))):
                 yield path
 
     def label(self, path: str) -> str:
@@ -99,7 +101,7 @@ class Upload:
 
 
 def _is_visible(name: str) -> bool:
-    return not name.startswith(".") and name not in SKIPPED_FOLDERS
+    return name in MANIFEST_FOLDERS or not (name.startswith(".") or name in SKIPPED_FOLDERS)
 
 
 def _raise(error: OSError) -> None:

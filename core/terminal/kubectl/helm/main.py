@@ -15,7 +15,7 @@ from core.terminal.kubectl.cli.files import Files
 from core.terminal.kubectl.cli.invocation import Failed
 from core.terminal.kubectl.cli.line import Refused
 from core.terminal.kubectl.cli.running import COMPLETION, SECONDS, WAITING_SECONDS, report_failure, within
-from core.terminal.kubectl.cli.sandbox import Sandbox, open_sandbox
+from core.terminal.kubectl.cli.sandbox import BaseSandbox, open_sandbox
 from core.terminal.kubectl.helm.allowlist import ALIASES, BARE, HELM, PARTS, VERBS
 from core.terminal.kubectl.helm.charts import BAD_NAME, NAME
 from core.terminal.kubectl.helm.connection import NEED_SERVER, check_connection
@@ -101,7 +101,7 @@ def words_of(command: Command) -> list[str]:
     return [bare.get(word, word) for word in command.words]
 
 
-async def check_version(sandbox: Sandbox) -> None:
+async def check_version(sandbox: BaseSandbox) -> None:
     """Ask the program for its version, once. Raises Refused if it is too old."""
     if settings.HELM in _supported:
         return

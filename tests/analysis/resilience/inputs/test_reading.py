@@ -55,9 +55,11 @@ OVERLAY = {
 
 
 def problem_of(files):
-    with pytest.raises(BadInput) as raised:
-        read(files)
-    return raised.value.problems[0]
+    """Return the first problem, whether it is listed beside other objects or leaves nothing to run."""
+    try:
+        return read(files).invalid[0]
+    except BadInput as error:
+        return error.problems[0]
 
 
 @pytest.mark.parametrize("form", FORMS)
@@ -104,8 +106,10 @@ def test_a_file_with_a_second_extension_is_named(name):
     assert [each.file for each in found.assumptions if "second extension" in each.text] == [name]
 
 
-def test_a_broken_manifest_in_a_folder_is_an_error():
-    assert problem_of({"a.yaml": web(), "b.yaml": web("ports: ]")}).file == "b.yaml"
+def test_a_broken_document_is_listed_and_the_others_are_read():
+    found = read({"a.yaml": web(), "b.yaml": web("ports: ]", name="api"), "c.yaml": web("# größer").encode("latin-1")})
+    assert [each.title for each in found.documents] == ["Deployment web", "Service web", "Service api"]
+    assert [(each.file, each.line) for each in found.invalid] == [("b.yaml", 15), ("c.yaml", 15)]
 
 
 def test_the_later_of_two_definitions_applies():
@@ -130,7 +134,20 @@ def test_paths_and_standard_input_are_one_input(tmp_path, monkeypatch):
 def test_only_the_outermost_kustomization_is_built():
     _, deployment = read(OVERLAY).documents
     assert (deployment.name, deployment.obj["spec"]["replicas"]) == ("prod-web", 3)
-    assert "pass only one" in problem_of({**OVERLAY, "dev/kustomization.yaml": "resources: [../base]"}).text
+
+
+def test_of_two_overlays_the_one_for_development_is_built():
+    found = read({**OVERLAY, "staging/local/kustomization.yaml": "resources: [../../base]\nnamePrefix: local-"})
+    assert {each.name for each in found.documents} == {"local-web"}
+    assert [each.file for each in found.assumptions if "staging/local/ defines the same" in each.text] == ["prod/"]
+
+
+def test_a_kustomization_runs_without_a_missing_or_broken_file():
+    files = {"kustomization.yaml": "resources:\n- a.yaml\n- secret.yaml\n- b.yaml", "a.yaml": web(), "b.yaml": "a: ["}
+    found = read({**files, "unnamed.yaml": web(name="api")})
+    assert {each.name for each in found.documents} == {"web"}
+    assert [(each.file, each.line) for each in found.invalid] == [("kustomization.yaml", 3), ("b.yaml", 1)]
+    assert [each.file for each in found.skipped] == ["unnamed.yaml"]
 
 
 @pytest.mark.parametrize("prefix", ["", "../" * 20, "file://", "https://example.invalid"])

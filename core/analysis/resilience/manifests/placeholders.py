@@ -1,0 +1,73 @@
+"""Fills in placeholders such as `${NAMESPACE}`, which a script replaces before it applies a manifest.
+
+Only names, labels, images and replicas get a value, because a `$` is invalid there. The same placeholder gets the same
+value everywhere, so references still match. Commands and files keep theirs, which a program in the container may read.
+"""
+
+import re
+from collections.abc import Iterator
+from typing import Any
+
+from core.analysis.resilience.manifests.model import Document
+from core.analysis.resilience.results import Assumption
+from core.lib.language import noted
+
+PLACEHOLDER = re.compile(r"\$\{(\w++)(?::?[-=]([^{}]*+))?\}|\$([A-Z][A-Z\d_]++)")
+IN_BRACES = re.compile(r"\$\{\w++\}")
+NAMES = frozenset(
+    {"name", "namespace", "image", "replicas", "host", "hosts", "labels", "matchLabels", "selector"}
+    | {"claimName", "secretName", "serviceName", "serviceAccountName", "storageClassName", "ingressClassName"}
+)
+LABELS = ("labels", "matchLabels", "selector")
+TEXTS = ("command", "args", "annotations", "data", "stringData")
+
+FILLED = noted("{field} has a placeholder, so it is read as {verbatim}. To use your own value, replace it in the file.")
+KEPT = noted("{object} has a placeholder as a value. Kubernetes does not replace it, so it stays as it is written.")
+
+
+def fill_in(document: Document) -> list[Assumption]:
+    """Change the object in place, and return a note for each field with a placeholder."""
+    return [*_in_fields(document, document.obj, "", ""), *_in_data(document)]
+
+
+def _in_fields(document: Document, parent: Any, path: str, field: str) -> Iterator[Assumption]:
+    """`field` is the name of `parent`. It also stands for the items of a list and the values of labels."""
+    is_list = isinstance(parent, list)
+    for key, value in list(enumerate(parent) if is_list else parent.items()):
+        name = field if is_list or (field in LABELS and isinstance(value, str)) else key
+        place = f"{path}[{key}]" if is_list or "." in key else f"{path}.{key}".removeprefix(".")
+        if name in TEXTS:
+            continue
+        if isinstance(value, dict | list):
+            yield from _in_fields(document, value, place, name)
+        elif isinstance(value, str) and name in NAMES and PLACEHOLDER.search(value):
+            parent[key] = _filled(name, value)
+            yield document.note(FILLED.format(field=name, verbatim=parent[key]), place)
+        elif isinstance(value, str) and IN_BRACES.search(value):
+            yield document.note(KEPT.format(object=document.title), place)
+
+
+def _filled(field: str, value: str) -> str | int:
+    def replacement(found: re.Match[str]) -> str:
+        is_tag = field == "image" and value[: found.start()].endswith(":") and found.end() == len(value)
+        name = (found[1] or found[3]).lower().replace("_", "-").strip("-")
+        return found[2] or ("latest" if is_tag else name)
+
+    text = PLACEHOLDER.sub(replacement, value)
+    if field != "replicas":
+        return text
+    return int(text) if re.fullmatch(r"[0-9]{1,9}", text) else 1
+
+
+def _in_data(document: Document) -> Iterator[Assumption]:
+    """A placeholder is no Base64, so a Secret gets it as text."""
+    obj = document.obj
+    for section in ("data", "stringData"):
+        values = obj[section] if isinstance(obj.get(section), dict) else {}
+        keys = [key for key, value in values.items() if isinstance(value, str) and IN_BRACES.fullmatch(value)]
+        if not keys:
+            continue
+        yield document.note(KEPT.format(object=document.title), section)
+        texts = obj.get("stringData") or {}
+        if document.kind == "Secret" and section == "data" and isinstance(texts, dict):
+            obj["stringData"] = {key: values.pop(key) for key in keys} | texts
