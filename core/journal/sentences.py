@@ -278,6 +278,7 @@ CONTINUED = {
     "game-day": marked("the game day starts here"),
     "challenge": marked("the challenge starts here"),
     "link": marked("the script of the link ends here"),
+    "import": marked("the import of the application ends here"),
 }
 
 OLDER_DISKS = marked(

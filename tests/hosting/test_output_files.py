@@ -41,7 +41,7 @@ WRITERS = {
 READERS = {
     "campus oidc secret_file",
     "cluster create kit",
-    "cluster import file",
+    "cluster import paths",
     "demo export script",
     "drill check folders",
     "kit attach path",

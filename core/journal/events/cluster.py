@@ -149,9 +149,9 @@ class ClockSet(JournalEvent):
 class Continued(JournalEvent):
     """The cluster continues from a saved state: it was reset to this point (`how` is `reset`), forked from the cluster
     `of` (`fork`), imported from a file of that cluster (`file`), or set up for a drill (`drill`), a game day (`game-day`),
-    a lab step (`setup`) or a link (`link`). The node disks may be `disks` virtual seconds older than the rest, in which
-    case containers repeat what they did in that time. A negative value means that the disks were lost. The writes up to
-    the revision `base` are not part of a set-up."""
+    a lab step (`setup`), a link (`link`) or an application (`import`). The node disks may be `disks` virtual seconds older
+    than the rest, in which case containers repeat what they did in that time. A negative value means that the disks were
+    lost. The writes up to the revision `base` are not part of a set-up."""
 
     kind = "continued"
     author = "by"

@@ -33,7 +33,7 @@ from core.simulator.engine.loop import control
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobFailed
 from core.simulator.processes.wakeups import line
-from core.terminal.kits.attachment import kit_configmaps, missing_kit_notice
+from core.terminal.kits.attachment import kit_configmaps
 from core.terminal.kits.kit import read_kit
 from core.terminal.kits.notices import notices_of
 from core.terminal.kits.storage import store
@@ -160,14 +160,20 @@ class Command(ClusterCommand):
         fork.add_argument("copy", metavar="COPY", help="name of the copy")
         export = action("export", "Write a cluster and its history to a file.")
         export.add_argument("file", type=Path, metavar="FILE", help="the file to write, such as `demo.cvz`")
-        opening = action("import", "Create a cluster from an exported file.", name="")
-        opening.add_argument("file", type=Path, metavar="FILE", help="a file written by `cluster export`")
+        opening = action("import", "Create a cluster from your manifests, or from an exported file.", name="")
+        opening.add_argument(
+            "paths",
+            nargs="+",
+            metavar="PATH",
+            help="manifests, a folder, a zip, a kustomization, a chart, or a file written by `cluster export`; "
+            "`-` is standard input",
+        )
         opening.add_argument(
             "--as",
             dest="name",
             default="",
             metavar="NAME",
-            help="name of the new cluster (default: the name in the file)",
+            help="name of the new cluster (default: `application`, or the name in an exported file)",
         )
         add_record_options(action("record", "Write a period as one HTML file that replays it without a server."))
         admission = action("admission", "List the API server's admission plugins, or enable or disable one.")
@@ -270,11 +276,9 @@ class Command(ClusterCommand):
             self.stdout.write(f"{percent}%", ending="\r")
 
     def open(self, options: dict[str, Any]) -> str:
-        with options["file"].open("rb") as file:
-            cluster = forks.unpack(file, options["name"])
-        if notice := missing_kit_notice(cluster):
-            self.stdout.write(notice)
-        return f"cluster {cluster.name} imported\nopen:    {web_url()}/clusters/{cluster.name}/"
+        from core.management.commands._importing import import_paths  # slow to import, and no other verb needs it
+
+        return import_paths(options["paths"], options["name"], self.stdout.write)
 
     def speed(self, options: dict[str, Any]) -> str:
         cluster = named(options["name"])

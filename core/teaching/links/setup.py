@@ -79,22 +79,28 @@ def create_cluster(description: Description, requester: Requester) -> Cluster:
         return gallery.begin_with_free_name(description.beginning, NAME, description.seed)
     try:
         with jobs.using(JobClient(JOB, requester)):
-            state, _ = jobs.call(metered, WORK_MAX, set_up, description, WallClock().wall() // 60 * 60 - LEAD)
+            state, _ = jobs.call(metered, WORK_MAX, set_up, description, start_time())
     except JobDied:
         state = None
     except JobFailed as error:
         raise BadCluster(str(error)) from None
     if state is None:
         raise BadCluster(TOO_COSTLY)
-    return _store(state)
+    return begin_with_free_name(state, NAME, "link")
 
 
-def _store(state: Checkpoint) -> Cluster:
-    name = gallery.free_name(NAME)
+def start_time() -> float:
+    """Return the virtual time at which a cluster starts, so that its set-up ends near the present."""
+    return WallClock().wall() // 60 * 60 - LEAD
+
+
+def begin_with_free_name(state: Checkpoint, prefix: str, how: str) -> Cluster:
+    """Store and start the cluster of a job. `how` is that of `Continued`. Raises BadCluster."""
+    name = gallery.free_name(prefix)
     with suppress(BadCluster):  # another request can have taken the name
-        return forks.begin(state, name, Continued("link", name))
-    name = gallery.free_name(NAME)
-    return forks.begin(state, name, Continued("link", name))
+        return forks.begin(state, name, Continued(how, name))
+    name = gallery.free_name(prefix)
+    return forks.begin(state, name, Continued(how, name))
 
 
 def set_up(description: Description, start: float) -> Checkpoint:
@@ -120,16 +126,21 @@ def before_script(
     ):
         cluster.run(NODES_READY)
         limits = ScriptLimits(cluster.host.server.cache, len(description.beginning.worker_names()))
-        _create_objects(cluster, description.beginning.objects, on_rejection)
-        since, end = mark(cluster.look()), cluster.now() + SETTLE_MAX
-        while cluster.now() < end and not is_settled(cluster.look(), since):
-            cluster.run(POLL)
+        create_objects(cluster, description.beginning.objects, on_rejection)
+        settle(cluster)
         cluster.deadline = cluster.now() + 60 * SCRIPT_MINUTES
         cluster.driver.limits = limits
         yield cluster
 
 
-def _create_objects(
+def settle(cluster: VirtualCluster) -> None:
+    """Run until the objects have started or are visibly stuck."""
+    since, end = mark(cluster.look()), cluster.now() + SETTLE_MAX
+    while cluster.now() < end and not is_settled(cluster.look(), since):
+        cluster.run(POLL)
+
+
+def create_objects(
     cluster: VirtualCluster, objects: tuple[Obj, ...], on_rejection: Callable[[Obj, ApiError], None]
 ) -> None:
     """Workloads come last, so that their Pods find what they refer to."""

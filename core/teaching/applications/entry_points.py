@@ -1,0 +1,190 @@
+"""Chooses where simulated users enter an application, and which paths they request. It reads the stored objects."""
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass
+from functools import cached_property
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.references.hosts import host_references, settings_of
+from core.analysis.references.inputs import Inputs, PodSource, template_of
+from core.analysis.references.stores import store_of
+from core.analysis.resilience.baseline.entry_points import AUXILIARY
+from core.lib.kube.gateways import HTTP_ROUTES
+from core.lib.kube.gateways.references import target_of
+from core.lib.kube.gateways.specs import ROUTE, spec_field
+from core.lib.kube.grouping import group_by
+from core.lib.kube.ingresses import INGRESSES, REWRITE_TARGET, service_backends
+from core.lib.kube.objects import Key, Obj, annotations_of, controller_of, key_of, labels_of
+from core.lib.kube.services import has_virtual_ip, selects_labels
+from core.lib.kube.users import GROUP, GROUPS_MAX, users_of
+from core.linux.network.objects import POLICIES
+from core.linux.programs.servers.nginx.syntax import parse, walk
+from core.simulator.engine.injection.traffic import NOT_HTTP
+from core.teaching.applications.stand_ins import stand_in_containers
+
+RATE = 5  # requests per second for one path
+TOTAL_RATE = 40  # for all paths, so that no estimated capacity of a shared backend is reached
+TLS_PORTS = frozenset({443, 8443})  # the users of a Service speak plain HTTP
+LITERAL = re.compile(r"\^?(/[\w./~-]*?)(\.[*+].*|[^\w./~-].*)?")
+
+
+@dataclass(frozen=True, slots=True)
+class EntryPoint:
+    """A Service or an Ingress, and the paths that its users request."""
+
+    resource: str
+    key: Key
+    paths: tuple[str, ...]
+
+
+def annotations_for(view: ClusterView, namespaces: set[str]) -> dict[EntryPoint, str]:
+    """Return the value of the users' annotation for each entry point that has none."""
+    entries = list(Application(view, namespaces).entry_points())
+    rate = max(1, min(RATE, TOTAL_RATE // (sum(len(each.paths) for each in entries) or 1)))
+    return {entry: "; ".join(f"{rate} {path}" for path in entry.paths) for entry in entries}
+
+
+class Application:
+    """The Services, routes and Pod templates of some namespaces."""
+
+    def __init__(self, view: ClusterView, namespaces: set[str]) -> None:
+        self.view, self.namespaces = view, namespaces
+        self.inputs = Inputs(view, None, reads_nodes=False)
+        self.services = {key_of(each): each for each in self._all("services") if each["spec"].get("selector")}
+        bare_pods = [each for each in self.inputs.pods if not controller_of(each.pod)]
+        templates = [template_of(resource, obj) for resource, obj in self.inputs.workloads]
+        self.templates = [each for each in (*bare_pods, *templates) if each.root.namespace in namespaces]
+        by_namespace = group_by(self.templates, lambda each: each.root.namespace)
+        self.backends = {
+            key: [each for each in by_namespace.get(key.namespace, ()) if selects_labels(service, labels_of(each.pod))]
+            for key, service in self.services.items()
+        }
+
+    def entry_points(self) -> Iterator[EntryPoint]:
+        """Yield the Ingresses, and then the Services."""
+        routed: set[Key] = set()
+        direct: dict[Key, list[str]] = {}
+        for ingress in self._all(INGRESSES):
+            own, others = self._routes_of(ingress)
+            routed.update(key for key, _ in own)
+            if own and not users_of(ingress):
+                yield EntryPoint(INGRESSES, key_of(ingress), _usable([path for _, path in own]))
+            for key, path in others:
+                direct.setdefault(key, []).append(path)
+        for key, path in self._gateway_routes():
+            direct.setdefault(key, []).append(path)
+        for key, service in self.services.items():
+            if service["spec"]["type"] != "ClusterIP":
+                direct.setdefault(key, []).extend(self._paths_at(key, "/"))
+        direct = {key: paths for key, paths in direct.items() if self._can_have_users(key)}
+        direct |= {key: self._paths_at(key, "/") for key in self._fronts(routed | direct.keys())}
+        for key, paths in direct.items():
+            if not users_of(self.services[key]):
+                yield EntryPoint("services", key, _usable(paths))
+
+    def _all(self, resource: str) -> list[Obj]:
+        return [each for each in self.view.objects.all(resource) if key_of(each).namespace in self.namespaces]
+
+    def _routes_of(self, ingress: Obj) -> tuple[list[tuple[Key, str]], list[tuple[Key, str]]]:
+        """Return the backends and paths of the first host, for which the users of an Ingress ask, and then the others."""
+        first_host = next(iter(ingress["spec"].get("rules") or ()), {}).get("host", "")
+        is_rewritten = REWRITE_TARGET in annotations_of(ingress)
+        own, others = [], []
+        for route, backend in service_backends(ingress):
+            key = Key(key_of(ingress).namespace, backend["name"])
+            host, _, pattern = route.partition("/")
+            path = example_of(f"/{pattern}")
+            if key in self.services and self._is_store(key):
+                continue
+            if host in (first_host, "*"):
+                own += [(key, each) for each in ([path] if is_rewritten and path != "/" else self._paths_at(key, path))]
+            else:
+                others += [(key, each) for each in self._paths_at(key, "/" if is_rewritten else path)]
+        return own, others
+
+    def _gateway_routes(self) -> Iterator[tuple[Key, str]]:
+        for route in self._all(HTTP_ROUTES) if self.view.registry.find(HTTP_ROUTES) else ():
+            for rule in spec_field(route, ROUTE, "rules"):
+                is_rewritten = any(each["type"] == "URLRewrite" for each in rule["filters"])
+                paths = [example_of(match["path"]["value"]) for match in rule["matches"] if not is_rewritten] or ["/"]
+                for key in (target_of(route, backend) for backend in rule["backendRefs"]):
+                    yield from ((key, each) for path in paths for each in self._paths_at(key, path))
+
+    def _paths_at(self, service: Key, prefix: str) -> list[str]:
+        """Return the prefix, and the paths below it that an nginx behind the Service passes on."""
+        proxied = (path for pod in self.backends.get(service, ()) for path in self._proxied_paths(pod))
+        return [prefix, *(path for path in proxied if path.startswith(prefix))]
+
+    def _proxied_paths(self, pod: PodSource) -> Iterator[str]:
+        for _, text, stored in settings_of(self.view, pod):
+            for directive in walk(parse(text, "nginx.conf")) if stored and "proxy_pass" in text else ():
+                is_proxy = any(each.name == "proxy_pass" for each in directive.block or ())
+                pattern = "".join(directive.args[-1:]).removeprefix("=")
+                if directive.name == "location" and is_proxy and pattern.startswith(("/", "^/")):
+                    yield example_of(pattern)
+
+    def _is_store(self, key: Key) -> bool:
+        """An embedded database or a sidecar does not count."""
+        port: Obj = next(iter(self.services[key]["spec"].get("ports") or ()), {})
+        mains = (each.pod["spec"]["containers"][0] for each in self.backends[key])
+        containers = [{"name": each["name"], "image": each.get("image", "")} for each in mains]
+        has_store = store_of({"kind": "Pod", "metadata": {"name": ""}, "spec": {"containers": containers}})
+        return bool(has_store) or not NOT_HTTP.isdisjoint((port.get("port"), port.get("targetPort")))
+
+    def _can_have_users(self, key: Key) -> bool:
+        if key not in self.services or not has_virtual_ip(self.services[key]):
+            return False
+        port = self.services[key]["spec"]["ports"][0]
+        return port["protocol"] == "TCP" and port["targetPort"] not in TLS_PORTS and not self._is_store(key)
+
+    @cached_property
+    def _calls(self) -> list[tuple[PodSource, Key]]:
+        """Each Pod template with a Service that its configuration names, or that its stand-in is assumed to call."""
+        calls = [
+            (pod, Key(reference.found[0].namespace, reference.found[0].name))
+            for pod in self.templates
+            for reference in host_references(self.inputs, [pod], reads_secrets=True)
+        ]
+        by_name = {(each.root.namespace, each.root.name): each for each in self.templates}
+        for found in stand_in_containers(self.view, self.namespaces):
+            namespace = found.workload.namespace
+            hosts = (address.host.split(".") for _, address in found.calls if address)
+            if pod := by_name.get((namespace, found.workload.name)):
+                calls += [(pod, Key([*labels, namespace][1], labels[0])) for labels in hosts]
+        return calls
+
+    def _fronts(self, exposed: set[Key]) -> Iterator[Key]:
+        """Yield the Services that nothing leads to.
+
+        Beside an exposed Service, only those count that call another. A front end often has their address in its image.
+        """
+        serving = {pod.root for pods in self.backends.values() for pod in pods}
+        called = {key for pod, key in self._calls if pod.root in serving}
+        callers = {pod.root for pod, _ in self._calls}
+        reached = {pod.root for key in exposed | called for pod in self.backends.get(key, ())}
+        exposed_namespaces = {key.namespace for key in exposed}
+        for key, pods in self.backends.items():
+            roots = {pod.root for pod in pods}
+            is_needed = key.namespace not in exposed_namespaces or bool(roots & callers)
+            is_front = key not in exposed | called and roots.isdisjoint(reached) and not AUXILIARY.search(key.name)
+            if is_front and is_needed and self._can_have_users(key) and not self._has_policy(key):
+                reached |= roots
+                yield key
+
+    def _has_policy(self, key: Key) -> bool:
+        """Its author has not exposed this Service, so a NetworkPolicy may rightly refuse users."""
+        return bool(self.view.objects.all(POLICIES, key.namespace))
+
+
+def example_of(pattern: str) -> str:
+    """Return a path that a prefix or a regular expression matches, such as `/api/` for `/api(/|$)(.*)`."""
+    found = LITERAL.fullmatch(pattern)
+    if found is None:
+        return "/"
+    start, rest = found[1], found[2] or ""
+    return f"{start}/" if rest.startswith("(/") and not start.endswith("/") else start
+
+
+def _usable(paths: list[str]) -> tuple[str, ...]:
+    return tuple(path for path in dict.fromkeys(paths) if GROUP.fullmatch(f"1 {path}"))[:GROUPS_MAX] or ("/",)

@@ -1,0 +1,74 @@
+"""Turns manifests into the objects and nodes of a new cluster. This needs no cluster."""
+
+from dataclasses import dataclass, replace
+
+from core.analysis.references.stand_ins import infer
+from core.analysis.resilience.baseline.nodes import Nodes
+from core.analysis.resilience.baseline.plan import Plan
+from core.analysis.resilience.baseline.selection import EXTENSIONS
+from core.analysis.resilience.baseline.supplying import selected_plan, supply
+from core.analysis.resilience.manifests import BadInput, Document, Manifests
+from core.analysis.resilience.manifests.model import bad_input
+from core.analysis.resilience.results import Assumption, Options
+from core.kubernetes.runtime.descriptions.configmaps import LAB, shared_configmaps
+from core.lib.kube.registry import BUILT_IN
+from core.lib.kube.stand_ins import configmaps_of
+from core.lib.language import noted
+from core.teaching.applications import add_ons
+from core.terminal.kubectl.cli.kustomize.items import all_maps
+
+WORKERS, ZONES = 3, 3
+
+NOT_SIMULATED = noted("{object} needs an operator or a controller that is not simulated, so it is left out.")
+NOTHING_TO_RUN = noted("the input has no object that the simulated cluster can run")
+
+
+@dataclass(frozen=True, slots=True)
+class ImportPlan:
+    """`add_ons` and `not_simulated` have the sentences that the shared `plan` has no place for."""
+
+    plan: Plan
+    nodes: Nodes
+    add_ons: list[Assumption]
+    not_simulated: list[Assumption]
+
+
+def plan_import(manifests: Manifests, now: float) -> ImportPlan:
+    """Raises BadInput."""
+    of_gateways = list(filter(add_ons.is_of_gateway_api, manifests.documents))
+    not_simulated = [each for each in manifests.documents if _needs_operator(each)]
+    left_out = set(map(id, (*of_gateways, *not_simulated)))
+    others = tuple(each for each in manifests.documents if id(each) not in left_out)
+    plan = selected_plan(replace(manifests, documents=others, untested=()))
+    plan.invalid += plan.untested  # objects of API versions that Kubernetes no longer serves
+    if not plan.documents:
+        raise BadInput(plan.invalid) if plan.invalid else bad_input(NOTHING_TO_RUN)
+    plan.documents += [*of_gateways, *add_ons.local_default_class(plan.documents)]
+    add_on_notes = [*add_ons.serve_ingresses(plan), *add_ons.serve_gateways(plan)]
+    add_ons.add_certificates(plan, now)
+    nodes = supply(plan, _options_for(plan))
+    _add_images(plan, manifests)
+    notes = [each.note(NOT_SIMULATED.format(object=each.title)) for each in not_simulated]
+    return ImportPlan(plan, nodes, add_on_notes, notes)
+
+
+def _needs_operator(document: Document) -> bool:
+    group = document.api_version.rpartition("/")[0]
+    is_custom = "." in group and group not in BUILT_IN.by_group
+    is_extension = document.kind in (*EXTENSIONS, "CustomResourceDefinition")
+    return (is_custom or is_extension) and not add_ons.is_of_gateway_api(document)
+
+
+def _options_for(plan: Plan) -> Options:
+    """With one zone, a Pod's disk can follow it to any node. Only manifests that mention zones get several."""
+    maps = (each for document in plan.documents for each in all_maps(document.obj.get("spec")))
+    texts = (text for each in maps for pair in each.items() for text in pair if isinstance(text, str))
+    has_zones = any(text.endswith("/zone") for text in texts)
+    return Options(nodes=2 * ZONES, zones=ZONES) if has_zones else Options(nodes=WORKERS, zones=1)
+
+
+def _add_images(plan: Plan, manifests: Manifests) -> None:
+    """Add the ConfigMaps with the descriptions of the input, and with the settings of the stand-ins."""
+    plan.documents += map(Document, shared_configmaps(LAB, manifests.images))
+    inferred = infer([each.obj for each in plan.documents])
+    plan.documents += map(Document, configmaps_of(inferred.settings, inferred.images))
