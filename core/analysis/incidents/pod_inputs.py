@@ -28,9 +28,11 @@ from core.analysis.why.rollout import SETS
 from core.kubernetes.apiserver.access.authorization import BINDINGS, CLUSTER_BINDINGS
 from core.kubernetes.runtime.descriptions.parser import PREFIX
 from core.kubernetes.runtime.images import description_for
+from core.lib.kube import pods, stand_ins
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import containers_of, is_mirror, node_of
 from core.lib.kube.requests import AUTHENTICATED, SERVICE_ACCOUNTS
+from core.lib.kube.unknown_images import unknown_containers
 from core.linux.kernel.processes import OOM_KILLED
 from core.models import SHORTAGE
 
@@ -74,6 +76,9 @@ def of_program(view: ClusterView, pod: Obj, output: str = "", *, is_immediate: b
     yield fields(resource, owner, rf"{PROGRAM}|\]\.env\[({variables})\]")._replace(is_immediate=is_immediate)
     yield fields(resource, owner, r"annotations\.cluster-viz\.dev/")
     yield of_descriptions(pod)
+    if unknown_containers(pod) or _call_variables(view, pod):
+        key = re.escape(stand_ins.key_for(pods.workload_of(pod)))
+        yield Fields("configmaps", stand_ins.NAMESPACE, named(stand_ins.CONFIGMAP), rf"^data\.{key}$")
     for reference in references_of(
         view, Kind.MOUNT, Kind.VARIABLE, sources=[("pods", *key_of(pod))], reads_nodes=False
     ):
@@ -100,7 +105,15 @@ def _used_variables(view: ClusterView, pod: Obj, output: str) -> set[str]:
         texts.append(description_for(container.get("image", ""), key_of(pod).namespace, view.objects.get))
         values = {each["name"]: each.get("value") or "" for each in container.get("env") or ()}
         texts += (f"${name}" for name, value in values.items() if len(value) > 2 and is_quoted(value, output))
-    return set(VARIABLE.findall(" ".join(texts)))
+    return set(VARIABLE.findall(" ".join(texts))) | _call_variables(view, pod)
+
+
+def _call_variables(view: ClusterView, pod: Obj) -> set[str]:
+    """Return the variables that the calls of a Pod's stand-ins use."""
+    configmap = view.objects.get("configmaps", stand_ins.NAMESPACE, stand_ins.CONFIGMAP)
+    names = (each["name"] for each in pod["spec"]["containers"])
+    found = (stand_ins.stand_in_of(configmap, pods.workload_of(pod), name) for name in names)
+    return {name for each in found if each for call in each.calls for name in call.variables}
 
 
 def of_permissions(view: ClusterView, pod: Obj) -> Iterator[Fields]:

@@ -44,6 +44,7 @@ from core.kubernetes.kubelet.pod.executor import Executor
 from core.kubernetes.kubelet.pod.plan import has_work, plan
 from core.kubernetes.kubelet.pod.projected import refers_to
 from core.kubernetes.kubelet.pod.rules.termination import termination_of
+from core.kubernetes.kubelet.pod.stand_ins import settings_source
 from core.kubernetes.kubelet.pod.status import pod_status, rejected_status
 from core.kubernetes.kubelet.pod_network import check_cni, check_resolv_conf, missing_network, needs_sandbox
 from core.kubernetes.kubelet.resizes import ResizeManager
@@ -87,6 +88,10 @@ def by_node(pod: Obj) -> list[str]:
 def by_key(obj: Obj) -> list[str]:
     """Index an object by its `namespace/name`."""
     return [str(key_of(obj))]
+
+
+def _sources_of(pod: Obj) -> list[tuple[str, str]]:
+    return [*refers_to(pod), *settings_source(pod)]
 
 
 class PodWorkers(Reconciler):
@@ -350,8 +355,8 @@ class PodWorkers(Reconciler):
         return self.context.volumes.content(volume, self.node)
 
     def _watch_sources(self, pod: Obj) -> None:
-        """Start a watch for each ConfigMap and Secret that the Pod's volumes use."""
-        for source in refers_to(pod):
+        """Start a watch for each ConfigMap and Secret that the Pod's volumes or stand-ins use."""
+        for source in _sources_of(pod):
             if source not in self.sources:
                 self.sources.add(source)
                 resource, key = source
@@ -459,9 +464,9 @@ class PodWorkers(Reconciler):
             self._enqueue_claim_users(event, event.key.name)
 
     def _on_source(self, event: WatchEvent) -> None:
-        """Enqueue the Pods whose volumes use a ConfigMap or Secret that has changed."""
+        """Enqueue the Pods whose volumes or stand-ins use a ConfigMap or Secret that has changed."""
         source = (event.resource, str(event.key))
-        for pod in unreadable.select(lambda each: source in refers_to(each), self.pods.by_index(BY_NODE, self.node)):
+        for pod in unreadable.select(lambda each: source in _sources_of(each), self.pods.by_index(BY_NODE, self.node)):
             self.enqueue(key_of(pod), event.revision)
 
     def _enqueue_claim_users(self, event: WatchEvent, claim: str = "") -> None:

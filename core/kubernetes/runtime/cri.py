@@ -196,6 +196,11 @@ class Runtime:
         """
         return self.store_image(self.disk.registry.pull(image, description, logins), now)
 
+    def assume_image(self, wanted: Image, now: float, *, is_loaded: bool) -> StoredImage:
+        """Add an image that no registry has. If it `is_loaded` into the node, as by `kind load`, that takes no time."""
+        stored = replace(self.store_image(wanted, now), is_assumed=True)
+        return self.disk.images.put(replace(stored, done_at=now) if is_loaded else stored)
+
     def store_image(self, wanted: Image, now: float) -> StoredImage:
         """Add an image to the node. One that had its tag stays there under its digest.
 
@@ -204,7 +209,7 @@ class Runtime:
         manifest = wanted.manifest.text if wanted.manifest else ""
         if (known := self.disk.images.get(wanted.name)) is not None:
             if known.manifest == manifest:
-                return known
+                return self.disk.images.put(replace(known, is_assumed=False)) if known.is_assumed else known
             self.disk.images.put(replace(known, name=known.id))
         present = {layer.digest: layer for stored in self.disk.images for layer in stored.layers}
         bases = {layer.size: layer for stored in self.disk.images for layer in stored.layers[:1]}

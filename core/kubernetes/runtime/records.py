@@ -193,6 +193,8 @@ class Config:
     is_batch: bool = False  # it is an init container or a Job's, so it is no server
     security: Security | None = None  # None: DEFAULT_SECURITY
     image_manifest: str = ""  # of a built image, as the node had it when the container was created
+    stand_in: str = ""  # its settings, as `core.lib.kube.stand_ins.to_text` writes them
+    is_image_assumed: bool = False  # the node has its image only because the cluster assumes that it exists
 
     @classmethod
     def from_row(cls, row: Row) -> Self:
@@ -354,6 +356,7 @@ class StoredImage:
     done_at: float
     layers: tuple[StoredLayer, ...]
     manifest: str = ""  # of a built image
+    is_assumed: bool = False  # no registry has it, and the cluster assumed that it exists
 
     @property
     def key(self) -> str:

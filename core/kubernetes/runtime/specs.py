@@ -15,6 +15,7 @@ from core.kubernetes.runtime.records import DEFAULT_SECURITY, ROOT, Config, Cont
 from core.kubernetes.runtime.rootfs import fallback_program
 from core.kubernetes.runtime.seccomp import blocked_calls
 from core.kubernetes.runtime.service_links import service_variables
+from core.kubernetes.runtime.stand_ins import with_stand_in
 from core.kubernetes.runtime.sysctls import Parameters
 from core.kubernetes.runtime.volume_mounts import PROJECTIONS
 from core.kubernetes.runtime.volumes import Volumes
@@ -82,7 +83,7 @@ def spec_of(container: Container, task: Task, volumes: Volumes, kernel: Kernel) 
         completes=config.completes,
         is_batch=config.is_batch,
         fallback=partial(fallback_program, image, complete=projected),
-        application=with_variables(image.application, env),
+        application=with_stand_in(with_variables(image.application, env), config.stand_in),
         reserve=volumes.quota.reserve,
         settings=config.settings,
         options=disk.options,

@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 
 from core.lib.kube import aliases
 from core.lib.kube.addresses import PORT_MAX, WEB_PORTS, Address, address_in, port_in
-from core.lib.kube.objects import Obj
+from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.remembering import remembered
 from core.lib.language import noted
 
@@ -128,6 +128,11 @@ def configmaps_of(settings: Mapping[str, Mapping[str, StandIn]], images: Iterabl
     return [{"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": data}] if data else []
 
 
+def is_settings(configmap: Obj) -> bool:
+    """Return whether a ConfigMap is the one that holds the settings."""
+    return key_of(configmap) == (NAMESPACE, CONFIGMAP)
+
+
 def stand_ins_in(configmap: Obj | None) -> StandIns:
     """Return the valid entries of the ConfigMap `CONFIGMAP` in `NAMESPACE`."""
     entries = {key: _valid_entry(text) for key, text in _data(configmap).items() if _is_workload_key(key)}
@@ -178,6 +183,15 @@ def to_text(stand_in: StandIn) -> str:
 def from_text(text: str) -> StandIn:
     """Return the settings that `to_text` wrote. Raises InvalidSetting."""
     return _stand_in(_json_object(text)) if text else DEFAULT
+
+
+def is_valid_text(text: str) -> bool:
+    """Return whether `from_text` can read a text."""
+    try:
+        from_text(text)
+    except InvalidSetting:
+        return False
+    return True
 
 
 def checked(stand_in: StandIn) -> StandIn:

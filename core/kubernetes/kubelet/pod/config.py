@@ -15,6 +15,7 @@ from core.kubernetes.kubelet.pod.context import ContainerInfo, Kind, SyncContext
 from core.kubernetes.kubelet.pod.mounts import mounts_of
 from core.kubernetes.kubelet.pod.resizing import limits_for, resize_error
 from core.kubernetes.kubelet.pod.security import security_for
+from core.kubernetes.kubelet.pod.stand_ins import stand_in_for
 from core.kubernetes.kubelet.pod.validation import Refused, check_built_image, check_paths, check_security, security_of
 from core.kubernetes.runtime.accounts import user_of
 from core.kubernetes.runtime.annotations import settings_of, settings_of_image
@@ -24,6 +25,7 @@ from core.kubernetes.runtime.machine import counts_of
 from core.kubernetes.runtime.records import ROOT, TERMINATION_LOG, Config
 from core.kubernetes.runtime.service_links import links_of
 from core.lib.kube.objects import Obj, annotations_of, controller_of
+from core.lib.kube.stand_ins import to_text
 from core.linux.network.pod_files import hostname_of, hosts_file, resolv_conf
 
 NO_TARGET = "unable to find target container {name}"
@@ -52,10 +54,12 @@ def container_config(sync: SyncContext, info: ContainerInfo) -> Config:
         raise Refused(str(error)) from None
     variables = {**given, **env}
     check_paths(spec, variables)
+    chosen_ports = stand_in_for(sync, info, image).ports
     return Config(
         image=spec["image"],
         image_description=description,
         image_manifest=manifest,
+        is_image_assumed=stored is not None and stored.is_assumed,
         command=tuple(expand(word, variables) for word in spec.get("command") or ()),
         args=tuple(expand(word, variables) for word in spec.get("args") or ()),
         env=env,
@@ -72,8 +76,8 @@ def container_config(sync: SyncContext, info: ContainerInfo) -> Config:
         is_batch=info.kind is Kind.INIT or (info.kind is Kind.MAIN and _belongs_to_job(pod)),
         message_path=normpath(spec.get("terminationMessagePath") or TERMINATION_LOG),
         message_from_log=spec.get("terminationMessagePolicy") == "FallbackToLogsOnError",
-        ports=assumed_ports(sync, info, env, image),
-        any_port_except=any_port_except(sync, info, image),
+        ports=chosen_ports or assumed_ports(sync, info, env, image),
+        any_port_except=None if chosen_ports else any_port_except(sync, info, image),
         host_network=host_network,
         shares_pids=bool(pod["spec"].get("shareProcessNamespace")),
         pid_target=_pid_target(sync, spec),
@@ -101,7 +105,7 @@ def updated_config(config: Config, sync: SyncContext, info: ContainerInfo) -> Co
     """Return `config` with the Pod's current resources and simulation settings, or the same object if they match."""
     wanted = _mutable_fields(sync, info, container_image(config))
     if resize_error(sync):
-        wanted = {"settings": wanted["settings"]}
+        wanted = {name: wanted[name] for name in ("settings", "stand_in")}
     is_same = all(getattr(config, name) == value for name, value in wanted.items())
     return config if is_same else replace(config, **wanted)
 
@@ -125,6 +129,7 @@ def _mutable_fields(sync: SyncContext, info: ContainerInfo, image: Image) -> dic
         "cpu_limit": limits.cpu_limit,
         "memory_limit": limits.memory_limit,
         "settings": settings_of_image(image.application) | settings_of(annotations_of(sync.pod), info.name),
+        "stand_in": to_text(stand_in_for(sync, info, image)),
     }
 
 

@@ -30,10 +30,11 @@ from core.kubernetes.kubelet.pod.allocation import resources_in
 from core.kubernetes.kubelet.pod.context import SyncContext
 from core.kubernetes.kubelet.pod.pull_secrets import logins_for
 from core.kubernetes.kubelet.pod.rules.termination import loses_containers
+from core.kubernetes.kubelet.pod.stand_ins import is_assumed
 from core.kubernetes.runtime.cri import Runtime
 from core.kubernetes.runtime.descriptions.configmaps import refuses_unknown_images
-from core.kubernetes.runtime.images import INVALID_IMAGE_NAME, PullError, find_description, require_known
-from core.kubernetes.runtime.records import Container, Pull, RecordedEvent, Sandbox, State
+from core.kubernetes.runtime.images import INVALID_IMAGE_NAME, PullError, find_description, require_known, resolve
+from core.kubernetes.runtime.records import Container, Pull, RecordedEvent, Sandbox, State, StoredImage
 from core.kubernetes.runtime.signals import signal_named
 from core.kubernetes.runtime.tasks import START_ERROR
 
@@ -134,12 +135,14 @@ class Executor:
         """Start an image pull, and record its completion time or its error on the Pod's sandbox."""
         sandbox, now = self._sandbox(sync), sync.now
         resolved_at = now + self.runtime.latencies.resolve
+        is_never_pulled = sync.container(action.container).spec.get("imagePullPolicy") == "Never"
+        if is_never_pulled and is_assumed(sync, action.image):
+            self.runtime.assume_image(resolve(action.image), now, is_loaded=True)
+            pulls = {name: pull for name, pull in sandbox.pulls.items() if name != action.container}
+            self.disk.sandboxes.put(replace(sandbox, pulls=pulls))
+            return
         try:
-            logins = logins_for(action.image, sync.pod, sync.find)
-            description = find_description(action.image, sync.find, sync.find_shared)
-            if refuses_unknown_images(sync.find_shared) and not sync.registry.is_own(action.image):
-                require_known(action.image, description)
-            image = self.runtime.pull_image(action.image, now, description, logins)
+            image = self._pulled_image(sync, action.image)
             pull = Pull(action.image, now, max(image.done_at, resolved_at))
         except PullError as error:
             before = sandbox.pulls.get(action.container)
@@ -148,6 +151,16 @@ class Executor:
                 resolved_at = now  # the registry was not contacted
             pull = Pull(action.image, now, resolved_at, failures, error.reason, error.message)
         self.disk.sandboxes.put(replace(sandbox, pulls={**sandbox.pulls, action.container: pull}))
+
+    def _pulled_image(self, sync: SyncContext, reference: str) -> StoredImage:
+        """Return the image whose pull begins. Raises PullError."""
+        if is_assumed(sync, reference):
+            return self.runtime.assume_image(resolve(reference), sync.now, is_loaded=False)
+        logins = logins_for(reference, sync.pod, sync.find)
+        description = find_description(reference, sync.find, sync.find_shared)
+        if refuses_unknown_images(sync.find_shared) and not sync.registry.is_own(reference):
+            require_known(reference, description)
+        return self.runtime.pull_image(reference, sync.now, description, logins)
 
     def _create_container(self, sync: SyncContext, action: CreateContainer) -> None:
         """Create a container, keep only its latest dead instance, and clear its pull and Event history."""

@@ -10,6 +10,7 @@ from core.kubernetes.kubelet.pod.context import ContainerInfo, Kind, SyncContext
 from core.kubernetes.runtime.built.images import container_image
 from core.kubernetes.runtime.cgroups import Limits, applied_limits, limits_of
 from core.kubernetes.runtime.records import Container
+from core.kubernetes.runtime.stand_ins import with_stand_in
 from core.kubernetes.runtime.stats import MIB, usage
 from core.lib.kube.objects import Obj
 from core.linux.programs.servers.lifecycle import RUNNING, has_assumed_memory
@@ -65,7 +66,8 @@ def still_applied(sync: SyncContext) -> Resources | None:
 
 def _assumed_bytes(container: Container) -> float:
     """Return the part of a container's memory usage that is only an estimate, and so must not block a resize."""
-    if container.task is None or not has_assumed_memory(container_image(container.config).application):
+    application = with_stand_in(container_image(container.config).application, container.config.stand_in)
+    if container.task is None or not has_assumed_memory(application):
         return 0
     return sum(each.memory_mib for each in container.task.processes if RUNNING in each.state) * MIB
 

@@ -145,6 +145,13 @@ class Replay:
         self._record([name, value])
         return value
 
+    def once_if(self, condition: bool, action: Callable[[], T], name: str) -> T | None:
+        """Like `once`, but record nothing unless `condition` holds. A replay decides as the first run did."""
+        results = self.process.results
+        is_replayed = self._next < len(results)
+        runs = results[self._next][0] == name if is_replayed else condition
+        return self.once(action, name) if runs else None
+
     def update(self, action: Callable[[], T]) -> T:
         """Like `once`, for an action that changes `server`, and so may change what a probe or a loop finds."""
 

@@ -25,6 +25,10 @@ class ServingCalls(DescriptorCalls):
         """Whether this request only shows what the server would do."""
         return self.process.mode == PROFILE
 
+    def serves_kubelet(self, fd: int = CONNECTION_FD) -> bool:
+        """Return whether this thread's client is a probe or a hook of its own Pod."""
+        return self.once(lambda: self._is_local(fd) and self._is_of_kubelet(fd), "serves kubelet")
+
     def compute(self, cpu_seconds: float, fd: int = CONNECTION_FD) -> None:
         """Wait in the server's queue, unless this request has already done so, and then spend CPU time on it."""
         microseconds = round(cpu_seconds * SECOND)

@@ -1,5 +1,6 @@
-"""Makes the `calls` of a described response. They take the ordinary network path, and the log names each failure.
+"""Makes the `calls` of a described response or a stand-in.
 
+They take the ordinary network path, and the log names each failure.
 `core.linux.kernel.load.outcomes` applies the same timeouts and retries to steady load.
 """
 
@@ -101,7 +102,7 @@ def make_all(system: System, calls: Sequence[Mapping[str, Any]], values: Mapping
         if system.is_profiled:
             _declare(system, target)
             continue
-        pending = _pending(target, given["url"])
+        pending = _pending(target, given.get("variables") or VARIABLE.findall(given["url"]))
         system.give_reason(pending)
         failure = _with_retries(system, target)
         system.give_reason(None)
@@ -112,10 +113,10 @@ def make_all(system: System, calls: Sequence[Mapping[str, Any]], values: Mapping
     return None
 
 
-def _pending(target: Target, template: str) -> ServerReason:
+def _pending(target: Target, names: Sequence[str]) -> ServerReason:
     """Leave out the query, which can hold a password."""
     path = _parse_url(target.url).target.partition("?")[0] if target.url.startswith("http") else ""
-    variables = " ".join(f"${name}" for name in VARIABLE.findall(template))
+    variables = " ".join(f"${name}" for name in names)
     return ServerReason(ReasonKind.CALL_PENDING, f"{target.host}:{target.call.port}{path}", place=variables)
 
 

@@ -66,15 +66,15 @@ def start_running(system: System, signals: Iterable[int] = STOP_SIGNALS) -> None
 
 def memory_of(spec: Spec) -> float:
     """Return the MiB that the image's server uses. An assumed figure stays well below the container's limit."""
-    memory: float = spec.application.get("memory", 10)
+    memory: float = spec.application.get("chosen_memory") or spec.application.get("memory", 10)
     if spec.memory_limit is None or not has_assumed_memory(spec.application):
         return memory
     return min(memory, spec.memory_limit / (1 << 20) * ASSUMED_SHARE_MAX)
 
 
 def has_assumed_memory(application: Mapping[str, Any]) -> bool:
-    """Return whether neither the catalog nor a description says how much memory the image's server uses."""
-    return not (application.get("known") and "memory" in application)
+    """Return whether neither the catalog, a description nor a stand-in's settings say how much memory a server uses."""
+    return not ((application.get("known") and "memory" in application) or "chosen_memory" in application)
 
 
 def next_signal(system: System, timeout: float | None = None) -> int:

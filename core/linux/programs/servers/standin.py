@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from functools import partial
 from itertools import pairwise
+from typing import Any
 
 from core.lib.kube.aliases import CONTROLLERS
 from core.lib.kube.server_reasons import ReasonKind, ServerReason
@@ -10,8 +11,8 @@ from core.linux.kernel.calls import System
 from core.linux.kernel.calls.processes import CONTAINER, KUBELET
 from core.linux.kernel.errors import Errno, SystemCallError
 from core.linux.programs.assumptions import is_deliberately_wrong, is_unknown_image, report
-from core.linux.programs.http import HttpError, Response
-from core.linux.programs.servers import INTERPRETERS, OWN_BINARY, STAND_IN, described, listening, logins, web
+from core.linux.programs.http import HttpError, Request, Response
+from core.linux.programs.servers import INTERPRETERS, OWN_BINARY, STAND_IN, calls, described, listening, logins, web
 from core.linux.programs.servers.entrypoints import refuse
 from core.linux.programs.servers.lifecycle import is_running, log
 from core.linux.programs.shell.lookahead import is_in_middle_of_script
@@ -130,8 +131,32 @@ def connection(system: System) -> None:
         cause = ServerReason(ReasonKind.STAND_IN, request.path)
         if database and request.path.endswith(("/", ".php")) and (failure := logins.database_failure(system, database)):
             body, status, cause = database["error"], 500, failure
-        web.send(system, request, web.text(body, status, cause=cause))
-        log(system, f"{request.method} {request.target} {status}", 1)
+        failed_call = _make_calls(system, request) if status == 200 and not is_grpc else None
+        response = failed_call or web.text(body, status, cause=cause)
+        web.send(system, request, response)
+        log(system, f"{request.method} {request.target} {response.status}", 1)
+
+
+def _make_calls(system: System, request: Request) -> Response | None:
+    """Return the error response if a call of the stand-in's settings fails. They can change while a request waits."""
+    has_calls = "stand_in_calls" in system.spec.application
+    given = system.once_if(has_calls, lambda: _calls_for(system, request), "stand-in calls") or []
+    if unset := next((each["variables"][0] for each in given if not each["url"]), ""):
+        cause = ServerReason(ReasonKind.UNSET_VARIABLE, unset)
+        return web.text(f"call failed: the variable {unset} holds no address\n", 500, cause=cause)
+    return calls.make_all(system, given, {}) if given else None
+
+
+def _calls_for(system: System, request: Request) -> list[dict[str, Any]]:
+    """A probe makes no calls. The real endpoint may not either, and a guess must not restart the container."""
+    if request.header("User-Agent").startswith("kube-probe/") or system.serves_kubelet():
+        return []
+    given = []
+    for call in system.spec.application["stand_in_calls"]:
+        address = call.address(system.env)
+        url = f"{address.scheme}://{address.host}:{address.port}{call.path}" if address else ""
+        given.append({"url": url, "variables": call.variables})
+    return given
 
 
 def option(command: Sequence[str], *names: str) -> str:
@@ -152,6 +177,7 @@ def _listen(system: System, chosen: Sequence[int], taken: str) -> Sequence[int]:
     if (controller := system.spec.application.get("behaves_as")) in CONTROLLERS:
         system.print(f"cluster-viz: the simulated {controller} controller runs in place of {system.spec.image}")
         return listening.listen_as_proxy(system, controller)
+    chosen = system.spec.application.get("chosen_ports", chosen)
     ports = listening.listen(system, "stand-in/connection", chosen, taken)
     listed = ", ".join(map(str, ports))
     where = f"It answers HTTP requests on port {listed}." if ports else "The container declares no port to listen on."

@@ -26,13 +26,13 @@ from core.kubernetes.runtime.images import (
     resolve,
 )
 from core.kubernetes.runtime.references import DOCKER_HUB, parse_reference
-from core.lib.kube import aliases
+from core.lib.kube import aliases, stand_ins
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import TEMPLATES, containers_of
 
 STAND_IN = (
     'cluster-viz does not know the image "{image}": a stand-in runs in its place and does no real work. '
-    "To give it ports and behavior, describe it (see Describing an image in the manual)"
+    "Set its ports and calls under Stand-in in its panel, or describe it (see Describing an image in the manual)"
 )
 CATALOG_STAND_IN = 'cluster-viz does not simulate the server of the image "{image}": a stand-in runs in its place'
 BASE_IMAGE = 'cluster-viz does not know the image "{image}": it has a shell and common tools instead of its real files'
@@ -47,6 +47,7 @@ AMBIGUOUS = (
     "To tell them apart, list both in kit.toml"
 )
 IGNORED = 'cluster-viz: the description "{name}" has no effect on the image "{image}", which comes with the simulator'
+INVALID_STAND_IN = "cluster-viz: the entry {key} is invalid, so it has no effect: {error}"
 FIXED_ALIASES = "cluster-viz: only the course kit sets aliases; change them in kit.toml, and attach the kit again"
 WARNINGS_MAX = 8
 
@@ -60,7 +61,7 @@ def image_warnings(
 ) -> list[str]:
     """Return the warnings for what a valid object has that `old` lacks."""
     if resource == "configmaps":
-        return [*_description_warnings(new), *_alias_warnings(new, old)]
+        return [*_description_warnings(new), *_alias_warnings(new, old), *_stand_in_warnings(new)]
     before = _images(resource, old) if old else []
     added = [image for image in _images(resource, new) if image not in before][:WARNINGS_MAX]
     own, shared = _within(find, new["metadata"].get("namespace", "")), _within(find, SHARED_NAMESPACE)
@@ -133,6 +134,11 @@ def _description_warnings(configmap: Obj) -> list[str]:
         except ValueError as error:
             return [INVALID.format(key=KEY, error=error)]
     return []
+
+
+def _stand_in_warnings(configmap: Obj) -> list[str]:
+    problems = stand_ins.problems_in(configmap) if stand_ins.is_settings(configmap) else ()
+    return [INVALID_STAND_IN.format(key=key, error=error) for key, error in problems][:WARNINGS_MAX]
 
 
 def _alias_warnings(new: Obj, old: Obj | None) -> list[str]:

@@ -9,6 +9,7 @@ from core.kubernetes.runtime.descriptions.configmaps import LAB, SHARED_NAMESPAC
 from core.kubernetes.runtime.descriptions.parser import KEY, PREFIX
 from core.kubernetes.runtime.images import PullError, description_for, full_name, resolve
 from core.kubernetes.runtime.records import Config
+from core.lib.kube import stand_ins
 from core.lib.kube.objects import Key, Obj, annotations_of, controller_of, is_deleting, key_of
 from core.lib.kube.overwritten import before_overwrite
 from core.lib.kube.pods import runtime_uid, template_of
@@ -21,6 +22,7 @@ from core.terminal.kubectl.manifest.resources import row_of
 OWN_DESCRIPTION = noted("The check ignores your change to the image description in the ConfigMap {name}.")
 OLD_DESCRIPTION = noted("The Pod {name} runs with a changed image description. Undo the change, and replace the Pod.")
 OWN_IMAGE = noted("The Pod {name} runs an image of your own in place of {image}.")
+OWN_STAND_IN = noted("The Pod {name} runs a stand-in in place of {image}, which cannot be pulled.")
 OWN_ANNOTATION = noted("You changed the annotation {annotation} of the {kind} {name}, which only the simulator reads.")
 OWN_USERS = noted("The check ignores the simulated users that you added to the {kind} {name}.")
 
@@ -80,6 +82,10 @@ class Simulation:
         namespace, name = key_of(pod)
         if self.is_replaced(config.image, config.image_manifest, namespace):
             return Override(IMAGES, config.image, OWN_IMAGE.format(name=name, image=config.image), is_violation=True)
+        provided = self._configmap(SHARED_NAMESPACE, stand_ins.CONFIGMAP)
+        if config.is_image_assumed and config.image not in stand_ins.images_in(provided):
+            sentence = OWN_STAND_IN.format(name=name, image=config.image)
+            return Override(IMAGES, config.image, sentence, is_violation=True)
         image, used = config.image, config.image_description
         if config.image_manifest:
             built = Manifest.from_text(config.image_manifest)
@@ -118,11 +124,11 @@ class Simulation:
 
 
 def is_description(obj: Obj) -> bool:
-    """Return whether an object is a ConfigMap that describes images."""
+    """Return whether an object is a ConfigMap that describes images, or that holds the settings of stand-ins."""
     if obj["kind"] != "ConfigMap":
         return False
     namespace, name = key_of(obj)
-    is_shared = namespace == SHARED_NAMESPACE and name in SOURCES
+    is_shared = namespace == SHARED_NAMESPACE and name in (*SOURCES, stand_ins.CONFIGMAP)
     return is_shared or (name.startswith(PREFIX) and KEY in (obj.get("data") or {}))
 
 

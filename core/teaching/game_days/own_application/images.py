@@ -9,12 +9,14 @@ from core.kubernetes.runtime.built.manifest import Manifest
 from core.kubernetes.runtime.images import description_for
 from core.lib.kube.objects import annotations_of, key_of
 from core.lib.kube.pods import containers_of, node_of, workload_of
+from core.lib.kube.stand_ins import CONFIGMAP, NAMESPACE, stand_ins_in
 from core.lib.language import noted
 from core.teaching.game_days.own_application.resources import application_pods
 
 OWN_DESCRIPTION = noted(
     "Only your teacher can describe the image {image}. Undo your change to its description, and replace its Pods."
 )
+OWN_STAND_INS = noted("Only your teacher can set up stand-ins. Undo your change to the ConfigMap images.stand-ins.")
 OWN_SETTING = noted("Remove the annotation {annotation} from the Pods of {workload}.")
 
 
@@ -23,6 +25,10 @@ def problems(view: ClusterView, original: Objects) -> Iterator[str]:
     for namespace, image, description in _descriptions(view):
         if description != description_for(image, namespace, original.get):
             yield OWN_DESCRIPTION.format(image=image)
+    settings = (objects.get("configmaps", NAMESPACE, CONFIGMAP) for objects in (view.objects, original))
+    current, provided = map(stand_ins_in, settings)
+    if current != provided:
+        yield OWN_STAND_INS
     for pod in application_pods(view.objects):
         for container in containers_of(pod["spec"]):
             for setting in settings_of(annotations_of(pod), container["name"]):

@@ -11,6 +11,7 @@ from core.kubernetes.kubelet.backoff import pull_delay, times
 from core.kubernetes.kubelet.pod.actions import Action, EmitEvent, PullImage, Wait
 from core.kubernetes.kubelet.pod.context import ContainerInfo, SyncContext
 from core.kubernetes.kubelet.pod.pull_secrets import missing_secrets
+from core.kubernetes.kubelet.pod.stand_ins import is_assumed
 from core.kubernetes.runtime.images import INVALID_IMAGE_NAME, PullError, find_description, full_name
 from core.kubernetes.runtime.records import Pull, StoredImage
 from core.lib.language import noted
@@ -23,6 +24,7 @@ NO_SECRETS = "Unable to retrieve some image pull secrets ({names}); attempting t
 ERROR = "Error: {reason}"
 BACK_OFF = 'Back-off pulling image "{image}"'
 NEVER = 'Container image "{image}" is not present with pull policy of Never'
+ASSUMED = noted("the cluster assumes that the image exists")
 SHOW_ERROR_FOR = 1.0  # seconds for which the status shows ErrImagePull before ImagePullBackOff
 
 
@@ -33,6 +35,9 @@ def ensure_image(sync: SyncContext, info: ContainerInfo, why: str) -> Iterator[A
         yield from _pull_if_needed(sync, info, why)
     elif sync.now < pull.done_at:
         yield Wait(pull.done_at, noted("{image} is being pulled", image=pull.image))
+    elif pull.failures and is_assumed(sync, pull.image):
+        yield EmitEvent("Normal", "Pulling", PULLING.format(image=pull.image), info.name)
+        yield PullImage(info.name, pull.image, ASSUMED)
     elif pull.failures:
         yield from _handle_failed_pull(sync, info, pull)
 
@@ -66,8 +71,11 @@ def _pull_if_needed(sync: SyncContext, info: ContainerInfo, why: str) -> Iterato
         yield PullImage(info.name, image, why)  # the runtime reports the invalid name
         return
     stored = _stored(sync, info)
-    is_present = stored is not None and not _is_obsolete_stand_in(sync, stored)
+    is_present = stored is not None and not _is_obsolete_stand_in(sync, stored, image)
     if is_present and policy != "Always":
+        return
+    if policy == "Never" and is_assumed(sync, image):
+        yield PullImage(info.name, image, ASSUMED)  # the runtime finds it on the node
         return
     if policy == "Never":
         yield from _report_never_pull(sync, info)
@@ -120,8 +128,13 @@ def _stored(sync: SyncContext, info: ContainerInfo) -> StoredImage | None:
     return stored if stored is not None and stored.done_at <= sync.now else None
 
 
-def _is_obsolete_stand_in(sync: SyncContext, stored: StoredImage) -> bool:
-    """Return whether a cached image is only the simulator's placeholder for one that the user has since built."""
+def _is_obsolete_stand_in(sync: SyncContext, stored: StoredImage, reference: str) -> bool:
+    """Return whether a cached image is only the simulator's placeholder for one that the user has since built.
+
+    An image that the cluster no longer assumes to exist is obsolete too.
+    """
+    if stored.is_assumed:
+        return not is_assumed(sync, reference)
     if stored.manifest or find_description(stored.name, sync.find, sync.find_shared):
         return False
     return sync.registry.is_own(stored.name)

@@ -11,6 +11,7 @@ from core.kubernetes.kubelet.pod.context import ContainerInfo, Kind, SyncContext
 from core.kubernetes.kubelet.pod.crash_loop import delay_after_exit, is_changed, is_killed_for_restart
 from core.kubernetes.kubelet.pod.rules.images import SHOW_ERROR_FOR
 from core.kubernetes.kubelet.pod.rules.start import create
+from core.kubernetes.kubelet.pod.stand_ins import NEW_SETTINGS, has_outdated_stand_in
 from core.kubernetes.kubelet.prober import POST_START, hook_result
 from core.kubernetes.runtime.tasks import START_ERROR
 from core.lib.kube.objects import Obj
@@ -34,6 +35,9 @@ def restart(sync: SyncContext, info: ContainerInfo) -> Iterator[Action]:
         return
     if is_changed(info):
         yield from create(sync, info, noted("the spec changed"))  # a new definition has no backoff
+        return
+    if has_outdated_stand_in(sync, info):
+        yield from create(sync, info, NEW_SETTINGS)
         return
     hook_error = hook_result(record, POST_START)
     if not record.reported and not is_killed_for_restart(sync, info):

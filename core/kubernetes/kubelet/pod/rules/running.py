@@ -10,11 +10,13 @@ from core.kubernetes.kubelet.pod.resizing import needs_restart
 from core.kubernetes.kubelet.pod.rules.hooks import awaits_post_start, post_start
 from core.kubernetes.kubelet.pod.rules.probes import probe
 from core.kubernetes.kubelet.pod.rules.stop import continue_stopping, stop_one
+from core.kubernetes.kubelet.pod.stand_ins import NEW_SETTINGS, has_outdated_stand_in
 from core.lib.language import noted
 from core.linux.kernel.encoding import to_text
 
 CHANGED = "Container {name} definition changed, will be restarted"
 RESIZED = "Container {name} resize requires restart"
+NEW_STAND_IN = "cluster-viz: the stand-in of container {name} has new settings, and will be restarted"
 INIT_CHANGED = "Init container {name} definition changed"
 
 
@@ -32,8 +34,13 @@ def sync_running(sync: SyncContext, info: ContainerInfo) -> Iterator[Action]:
         yield from continue_stopping(sync, info)
     elif needs_restart(sync, info):
         yield from stop_one(sync, info, sync.grace, noted("the spec changed"), says=RESIZED, replaced=True)
+    elif has_outdated_stand_in(sync, info):
+        yield from stop_one(sync, info, sync.grace, NEW_SETTINGS, says=NEW_STAND_IN, replaced=True)
     elif (config := updated_config(record.config, sync, info)) is not record.config:
-        yield UpdateContainer(info.name, config, noted("the Pod's spec has new limits"))
+        has_new_calls = config.stand_in != record.config.stand_in
+        yield UpdateContainer(
+            info.name, config, NEW_SETTINGS if has_new_calls else noted("the Pod's spec has new limits")
+        )
     else:
         yield from post_start(sync, info) if awaits_post_start(info) else probe(sync, info)
 

@@ -45,6 +45,7 @@ from core.lib.kube.node_addresses import ordinal
 from core.lib.kube.node_pools import NODE_POOLS, POOL_FAULTS
 from core.lib.kube.rates import parse_rate
 from core.lib.kube.resources import ADMISSION, CRDS, REGISTRY, Resource, resource_of_key, stored_resource
+from core.lib.kube.stand_ins import is_valid_text
 from core.lib.language import noted
 from core.models import (
     DISABLED,
@@ -418,6 +419,8 @@ def check_image_record(row: Row, known: _Known) -> None:
 def _can_run(record: Any) -> bool:
     if isinstance(record, records.StoredImage):
         return not record.manifest or is_valid_manifest(record.manifest)
+    if isinstance(record, records.Container) and not is_valid_text(record.config.stand_in):
+        return False
     manifest = record.config.image_manifest if isinstance(record, records.Container) else ""
     if manifest and not is_valid_manifest(manifest):
         return False
