@@ -14,9 +14,19 @@ from core.analysis.references.inference.named_calls import named_calls
 from core.analysis.references.inference.ports import inferred_ports
 from core.analysis.references.inference.silent_calls import silent_calls
 from core.lib.kube import unreadable
+from core.lib.kube.gateways import HTTP_ROUTES
+from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import containers_of
+from core.lib.kube.resources import REGISTRY, WORKLOADS
 from core.lib.kube.stand_ins import CALLS_MAX, Call, Settings, StandIn, is_call
+
+RESOURCES = {
+    **{name: REGISTRY[name].kind for name in (*WORKLOADS, "pods", "services", "configmaps", "secrets", INGRESSES)},
+    "networkpolicies.networking.k8s.io": "NetworkPolicy",
+    HTTP_ROUTES: "HTTPRoute",
+}
+"""What `infer` reads of a cluster, each with its kind."""
 
 
 class Inferred(NamedTuple):

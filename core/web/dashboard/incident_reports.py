@@ -48,6 +48,7 @@ from core.web.dashboard.expected_problems import without_expected
 from core.web.dashboard.history.diffs import FIELDS_MAX, HIDDEN, VALUE_MAX, diff_of, diffs_of
 from core.web.dashboard.inspect.explaining import linked
 from core.web.dashboard.inspect.panel import Reason
+from core.web.dashboard.inspect.stand_in import unpulled_workload
 from core.web.dashboard.marks.timers import back_off
 from core.web.dashboard.parts.subjects import overloaded_part
 from core.web.dashboard.templatetags.formatting import clock
@@ -297,6 +298,7 @@ def _for_pane(view: ClusterView, incident: Incident, may_work: bool) -> dict[str
     clauses, upcoming = linked(view, story.as_chain(view.now), incident.problems[0].subject)
     may_act = may_work and not view.is_past and incident.cause_state != CauseState.HIDDEN
     service = incident.problems[0].subject.removeprefix("service/")
+    unpulled = (unpulled_workload(view, problem) for problem in incident.problems)
     key = f"{crc32(incident.id.encode()):x}"  # for the ids of elements
     return {
         **incident_fields(view, incident, may_read_values=may_work),
@@ -315,6 +317,7 @@ def _for_pane(view: ClusterView, incident: Incident, may_work: bool) -> dict[str
         "duration": "" if incident.since is None else span(max(0.0, view.now - incident.since)),
         "failing_since": failures and _on_clock(view, failures.start),
         "end_fault": _end_fault_label(view, incident.cause) if may_act else "",
+        "unpulled_workload": next(filter(None, unpulled), "") if may_act else "",
         "can_search": may_act and not incident.is_recovering and not view.manual_roles and not hides_answers(view),
         "steps": [_step(clause, _on_clock(view, step.time)) for clause, step in zip(clauses, story.steps, strict=True)],
         "upcoming": [

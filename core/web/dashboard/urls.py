@@ -41,6 +41,7 @@ from core.web.dashboard.views.outlook import outlook, try_cause, undo_cause
 from core.web.dashboard.views.parts import part
 from core.web.dashboard.views.reconciliation import reconciliation
 from core.web.dashboard.views.sharing import share
+from core.web.dashboard.views.stand_in import stand_in
 from core.web.dashboard.views.text import text
 
 PANEL = replace(LOOK, closed_in_pause=True)
@@ -71,6 +72,7 @@ urlpatterns = [
     route(f"{CLUSTER}/recording.html", recording.download, "recording", WORK_UNLESS_DRILL),
     route(f"{CLUSTER}/do/admission", commands.admission, "do-admission", WORK_UNLESS_DRILL),
     route(f"{CLUSTER}/do/deed", commands.act_on_object, "do-deed", BUTTON),
+    route(f"{CLUSTER}/stand-in", stand_in, "stand-in", WORK_UNLESS_DRILL),
     route(f"{CLUSTER}/do/by-hand", by_hand.act, "do-by-hand", DO_BY_HAND),
     route(f"{CLUSTER}/do/hand-back", by_hand.hand_back, "do-hand-back", BY_HAND),
     route(f"{CLUSTER}/by-hand/preview", by_hand.preview, "by-hand-preview", BY_HAND),

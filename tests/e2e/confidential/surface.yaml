@@ -60,6 +60,7 @@ others:
   an action, which returns at most a message:
     [open-file, delete, do-fault, do-clock, do-reset, do-fork, do-keep, do-share, do-admission, do-deed, do-by-hand,
      do-hand-back, do-apply, do-save, do-guess, do-look, do-test-cause, do-undo-cause, do-find-fix, do-apply-fix,
+     stand-in,
      do-programme, "/api/clusters/{name}/fork", "/api/clusters/{name}/reset", "/api/clusters/{name}/clock/{action}",
      resilience-start, resilience-cancel, resilience-delete, report-start, report-cancel, report-delete,
      begin-lab, lab-draft, do-lab, link-exercise, link-manifests, link-cluster, begin-drill, exam-task, exam-flag,

@@ -141,5 +141,5 @@ def test_assumed_images_start_without_a_back_off_and_fail_a_drills_check():
         assert [each.undo.new for each in overrides_in(cluster, objects) if each.undo] == [None]
         kubectl(cluster, f"-n kube-public delete cm {CONFIGMAP}", 3)
         assert sum(each.is_violation for each in overrides_in(cluster, objects)) == len(names)
-        kubectl(cluster, "delete pod -l app=local", 10)
+        cluster.run(10)
         assert status_of(cluster, "local")["state"]["waiting"]["reason"] in ("ErrImagePull", "ImagePullBackOff")

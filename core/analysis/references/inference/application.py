@@ -2,7 +2,7 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from typing import NamedTuple
@@ -208,15 +208,8 @@ class Application:
             return None
         namespace, labels = metadata.get("namespace") or "default", template["metadata"].get("labels") or {}
         workload = Workload(obj, namespace, metadata["name"], template["spec"], labels)
-        workload.stand_ins = [each for each in workload.spec["containers"] if self._is_stand_in(each, namespace)]
+        workload.stand_ins = [each for each in workload.spec["containers"] if runs_stand_in(each, namespace, self.get)]
         return workload
-
-    def _is_stand_in(self, container: Obj, namespace: str) -> bool:
-        reference = container.get("image") or ""
-        try:
-            return is_stand_in_server(resolve(reference)) and not description_for(reference, namespace, self.get)
-        except PullError:
-            return False
 
     def _service(self, obj: Obj) -> Service | None:
         spec, metadata = obj.get("spec") or {}, obj["metadata"]
@@ -229,6 +222,15 @@ class Application:
                 service.workloads.append(workload)
                 workload.services.append(service)
         return service
+
+
+def runs_stand_in(container: Obj, namespace: str, get: Callable[[str, str, str], Obj | None]) -> bool:
+    """Return whether a container's server is neither simulated nor described. `get` is as in `description_for`."""
+    reference = container.get("image") or ""
+    try:
+        return is_stand_in_server(resolve(reference)) and not description_for(reference, namespace, get)
+    except PullError:
+        return False
 
 
 def _references(source: Obj, suffix: str) -> Iterator[tuple[str, Obj]]:

@@ -36,8 +36,13 @@ def is_assumed(sync: SyncContext, reference: str) -> bool:
 
 
 def has_outdated_stand_in(sync: SyncContext, info: ContainerInfo) -> bool:
-    """Return whether a container was created with other ports, another start-up time or another amount of memory."""
+    """Return whether a container was created with other ports, another start-up time or another amount of memory.
+
+    That also holds if the cluster no longer assumes that its image exists.
+    """
     assert info.record is not None
+    if info.record.config.is_image_assumed and not is_assumed(sync, info.record.config.image):
+        return True
     created = from_text(info.record.config.stand_in)
     desired = stand_in_for(sync, info, container_image(info.record.config))
     return created != desired and replace(created, calls=desired.calls) != desired

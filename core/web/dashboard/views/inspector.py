@@ -40,6 +40,7 @@ def panel_of(request: HttpRequest, cluster: Cluster, kind: str, subject: str) ->
     """The panel about one thing, also when there is none: an address typed by hand goes into the panel like all others."""
     from core.web.dashboard.inspect.by_hand import role_offer  # on first use, like the panels
     from core.web.dashboard.inspect.selection import select_panel
+    from core.web.dashboard.inspect.stand_in import section_about
     from core.web.dashboard.parts.subjects import part_about
 
     if kind not in PANELS:
@@ -67,6 +68,7 @@ def panel_of(request: HttpRequest, cluster: Cluster, kind: str, subject: str) ->
     context["part"] = part_about(view, kind, subject)
     context["is_drill"] = EXPLANATIONS in view.hidden
     context["fix_offer"] = _fix_offer(view, f"{kind}/{subject}", panel)
+    context["stand_in"] = section_about(view, f"{kind}/{subject}") if context["may_work"] else None
     response = render(request, panel_templates(template), context)
     response.headers["Cache-Control"] = "no-store"
     return response
