@@ -87,6 +87,10 @@ MESSAGE_STORAGE = "core.web.common.messages.DistinctStorage"
 DATA_UPLOAD_MAX_MEMORY_SIZE = (
     8 * 1024 * 1024
 )  # of a form without its files: the editor's limit (core.web.common.body_limits)
+FILE_UPLOAD_HANDLERS = [
+    "core.web.common.uploads.MemoryUploadHandler",
+    "django.core.files.uploadhandler.TemporaryFileUploadHandler",
+]
 SESSION_ENGINE = "core.web.common.access.sessions"
 KEYS = "core.lib.kubeadm.native_keys"
 CLUSTER_AUTHORITY = "core.kubernetes.apiserver.http.signing.ClusterAuthority"
@@ -118,6 +122,7 @@ TEMPLATES = [
     },
 ]
 DASHBOARD_HOOKS = {  # what labs and classes add to the dashboard (core.web.common.hooks)
+    "assumptions_panel": "core.teaching.applications.views.panel.panel_of",
     "before_reset": "core.teaching.labs.views.lock_predictions",
     "on_restore": "core.teaching.runs.record_store.store_restore",
     "checkpoint_title": "core.teaching.checkpoint_titles.with_titles_of",
@@ -129,6 +134,7 @@ DASHBOARD_HOOKS = {  # what labs and classes add to the dashboard (core.web.comm
     "holds_download": "core.teaching.runs.downloads.holds_download",
     "lab_page_watcher": "core.teaching.classes.student_work.notices.watcher.watching",
     "lab_progress": "core.teaching.learning_path.overview.Overview",
+    "packed_input": "core.teaching.applications.views.stored_input.pack",
     "request_team_comparison": "core.teaching.classes.live_drills.debrief.chain.request_for_team",
     "student_home": "core.teaching.classes.student_work.student_views.home_url",
     "withheld_incidents": "core.teaching.labs.withheld_incidents.withheld_incidents",

@@ -32,7 +32,7 @@ from core.web.common.routes import route_of
 from core.web.dashboard.feed.broadcast import in_thread
 from core.web.dashboard.socket_guard import Message, Receive
 
-IN_MEMORY_MAX = 256 * 1024  # bytes; a larger body goes to a temporary file
+IN_MEMORY_MAX = 256 * 1024  # bytes; a larger body goes to a temporary file, unless its route keeps it in memory
 
 _threads = ThreadPoolExecutor(2, "body-limit")  # so that a refusal does not wait behind pages and feeds
 BUSY = Refusal(503, lambda: tr("the server is receiving too many large uploads; try again in a minute"))
@@ -57,7 +57,7 @@ class BodyReader:
         declared = next((value for name, value in self.scope["headers"] if name == b"content-length"), b"")
         refusal = await self._check(int(declared) if declared.isdigit() else 0)
         with suppress(OSError), ExitStack() as cleanup:
-            body = cleanup.enter_context(SpooledTemporaryFile(IN_MEMORY_MAX))
+            body = cleanup.enter_context(SpooledTemporaryFile())
             refusal = refusal or await self._copy_to(body)
             if refusal is None:
                 if not declared:  # Django reads no multipart form without a length
@@ -69,7 +69,7 @@ class BodyReader:
         self._set_length(0)
         return BytesIO()
 
-    async def _copy_to(self, body: IO[bytes]) -> Refusal | None:
+    async def _copy_to(self, body: SpooledTemporaryFile[bytes]) -> Refusal | None:
         while True:
             message = await self.receive()
             if message["type"] == "http.disconnect":
@@ -77,6 +77,8 @@ class BodyReader:
             chunk = message.get("body", b"")
             if refusal := await self._check(body.tell() + len(chunk)):
                 return refusal
+            if body.tell() + len(chunk) > max(IN_MEMORY_MAX, self.limit.in_memory if self.limit else 0):
+                body.rollover()
             body.write(chunk)
             if not message.get("more_body", False):
                 return None

@@ -28,6 +28,7 @@ class ResilienceRun(models.Model):
     report = JSONField(help_text="the report, or the rows that it has so far")
     diagrams = JSONField(null=True, help_text="the document of the Application view with the findings, by language")
     baseline = models.BinaryField(null=True, help_text="a cluster file of the state before the faults, for replays")
+    manifests = models.BinaryField(null=True, help_text="the uploaded objects without the values of Secrets")
     signing_key = models.TextField(blank=True, help_text="of the baseline, because a cluster file has none")
 
     class Meta:

@@ -1,9 +1,10 @@
-"""The routes of labs, the learning path and links, and those that the other kinds of exercise register."""
+"""The routes of labs, the learning path, links and imports, and those that the other kinds of exercise register."""
 
 from dataclasses import replace
 
 from django.urls import include, path
 
+from core.teaching.applications.views import urls as applications
 from core.teaching.authoring.uploads import PACKED_MAX
 from core.teaching.demo_saving import views as demo_saving
 from core.teaching.kinds import paths_of
@@ -65,5 +66,6 @@ urlpatterns = [
     route(f"{CLUSTER}/lab/hand-in", views.hand_in, "hand-in", EXPORT),
     route(f"{CLUSTER}/lab/do/<slug:action_name>", views.do, "do-lab", LAB_ACTION),
     path("", include(links)),
+    path("", include(applications)),
     *(path("", include(module)) for module in paths_of("urls").values()),
 ]

@@ -28,7 +28,7 @@ const expertSettings = document.getElementById('expert-settings');
 expertSettings.addEventListener('invalid', () => expertSettings.toggleAttribute('open', true), true);
 
 // The browser can scroll to a refused form before the rest of it has arrived, and then leaves its fields below the window.
-document.querySelector('.new-cluster [autofocus]')?.scrollIntoView({ block: 'center' });
+document.querySelector('.form-card [autofocus]')?.scrollIntoView({ block: 'center' });
 
 // Over the live cluster, the wheel scrolls the page. It zooms the diagram only with Ctrl.
 const keepScrolling = (event) => event.ctrlKey || event.stopPropagation();

@@ -1,13 +1,15 @@
 // @ts-check
 // Shows that the server is working on a slow form, and keeps a second click from starting over.
-const form = document.querySelector('form[data-slow]');
+// htmx can add the form later.
 
-/** @param {boolean} isBusy */
-function showBusy(isBusy) {
+/** @type {(form: Element | null, isBusy: boolean) => void} */
+function showBusy(form, isBusy) {
   form?.querySelector('[role="status"]')?.toggleAttribute('hidden', !isBusy);
   form?.querySelector('button')?.toggleAttribute('disabled', isBusy);
 }
 
-form?.addEventListener('submit', () => showBusy(true));
-form?.addEventListener('change', () => showBusy(false));
-addEventListener('pageshow', () => showBusy(false));
+const formOf = (/** @type {Event} */ { target }) => /** @type {Element} */ (target).closest('form[data-slow]');
+
+addEventListener('submit', (event) => showBusy(formOf(event), true), true);
+addEventListener('change', (event) => showBusy(formOf(event), false), true);
+addEventListener('pageshow', () => showBusy(document.querySelector('form[data-slow]'), false));

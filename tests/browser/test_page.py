@@ -121,8 +121,7 @@ def test_manifests_from_a_link_can_be_applied_exported_and_imported(tab, host, t
         tab.frame.get_by_label("Export link as a file").click()
     assert download.value.suggested_filename.endswith(".cvz")
     download.value.save_as(tmp_path / "copy.cvz")
-    tab.frame.locator("[type=file]").set_input_files(tmp_path / "copy.cvz")
-    tab.frame.get_by_role("button", name="Import").click()
+    tab.frame.locator("#choose-files").set_input_files(tmp_path / "copy.cvz")
     tab.frame.locator('body[data-link="live"]').wait_for()
     tab.run("kubectl get configmap linked -o jsonpath={.data.text}; echo", "Grüße")
 
@@ -370,4 +369,4 @@ def test_a_broken_cache_is_replaced_and_a_visitor_can_start_again(tab):
     tab.press("Try again")
     tab.page.once("dialog", lambda dialog: dialog.accept())
     tab.press("Start again")
-    tab.frame.get_by_role("heading", name="Import a cluster").wait_for()
+    tab.frame.get_by_role("heading", name="Open your application").wait_for()

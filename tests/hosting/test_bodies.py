@@ -17,6 +17,7 @@ from cluster_viz import asgi
 from core.lib.instance.usage import SharedCounts
 from core.models import Cluster
 from core.simulator.engine.history import forks
+from core.teaching.applications.views.urls import UPLOAD
 from core.teaching.classes.enrollment import roster
 from core.teaching.exercise_format.loading.registry import lab_named
 from core.web.common import body_limits
@@ -137,9 +138,19 @@ async def test_full_disk_is_reported(monkeypatch, step):
         raise OSError(errno.ENOSPC, "No space left on device")
 
     monkeypatch.setattr(step, full)
-    form = encode_multipart(BOUNDARY, {"file": SimpleUploadedFile("a.cvz", bytes(3 * MIB))})
+    form = encode_multipart(BOUNDARY, {"file": SimpleUploadedFile("a.cvz", bytes(UPLOAD.in_memory))})
     response = await request("POST", "/open", MULTIPART, form)
     assert (response.status, "no disk space" in response.text) == (507, True)
+
+
+@pytest.mark.parametrize("path", ["/open", "/resilience/start"])
+async def test_manifests_reach_no_temporary_file(monkeypatch, path):
+    written = []
+    monkeypatch.setattr("tempfile.SpooledTemporaryFile.rollover", written.append)
+    monkeypatch.setattr("django.core.files.temp.NamedTemporaryFile", lambda **options: written.append(options))
+    form = encode_multipart(BOUNDARY, {"files": SimpleUploadedFile("a.yaml", bytes(3 * MIB)), "paths": ""})
+    response = await request("POST", path, MULTIPART, form)
+    assert (response.status in (302, 400), written) == (True, [])
 
 
 async def test_limits_of_forms_are_named():

@@ -10,9 +10,12 @@ POSITION_SECONDS = 20  # after which other web processes forget a position
 QUEUE, ATTEMPT = "position", "attempt"  # in the queue, and among the attempts of a running search
 SCENE = "scene"  # of a demo that is being exported
 PERCENT = "percent"  # of a recording that is being created
+STAGE = "stage"  # of an import, as a sentence
+STAGE_SECONDS = 120
 
 _key: ContextVar[str] = ContextVar("position_key", default="")
 _positions: dict[str, int] = {}
+_stages: dict[str, str] = {}
 
 
 @contextmanager
@@ -38,3 +41,20 @@ def publish(position: int, kind: str = QUEUE) -> None:
 def get(key: str, kind: str = QUEUE) -> int:
     """Return a job's position, from 1, or 0 if it has none."""
     return _positions.get(f"{key}:{kind}") or shared().get(f"{key}:{kind}")
+
+
+def publish_stage(sentence: str) -> None:
+    """Store what the current job does, in English. An empty sentence means that it has ended."""
+    if not _key.get():
+        return
+    key = f"{_key.get()}:{STAGE}"
+    if sentence:
+        _stages[key] = sentence
+    else:
+        _stages.pop(key, None)
+    shared().flag(key, STAGE_SECONDS, sentence)
+
+
+def stage(key: str) -> str:
+    """Return the sentence of a job, or an empty string."""
+    return _stages.get(f"{key}:{STAGE}") or shared().text(f"{key}:{STAGE}")

@@ -44,13 +44,18 @@ class SharedState:
         """Add one to a counter, which expires `seconds` after its first increment."""
         self._run(lambda commands: commands.set(key, 0, nx=True, ex=ceil(seconds)).incr(key))
 
-    def flag(self, key: str, seconds: float, value: int = 1) -> None:
+    def flag(self, key: str, seconds: float, value: int | str = 1) -> None:
         """Set a key for the next `seconds`."""
         self._run(lambda commands: commands.set(key, value, ex=ceil(seconds)))
 
     def get(self, key: str) -> int:
         """Return a counter, or whether a flag is set or a job is claimed."""
         return int((self._run(lambda commands: commands.get(key)) or [None])[0] or 0)
+
+    def text(self, key: str) -> str:
+        """Return the text of a flag, or an empty string."""
+        value: bytes | None = (self._run(lambda commands: commands.get(key)) or [None])[0]
+        return (value or b"").decode()
 
     def add_counts(self, key: str, counts: Mapping[bytes, int], seconds: int, most: int) -> bool:
         """Add to a set of counters, and return whether that worked. The set expires `seconds` after its last change,

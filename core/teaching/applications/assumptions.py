@@ -15,8 +15,8 @@ from core.lib.kube.resources import WORKLOADS
 from core.lib.kube.stand_ins import Call
 from core.lib.language import noted, noted_n
 from core.models import Cluster
-from core.teaching.applications.notes import ImportAssumption, ImportNotes, Kind, Target
-from core.teaching.applications.recording import CONFIGMAP, NAMESPACE, content_digest
+from core.teaching.applications.notes import CONFIGMAP, NAMESPACE, ImportAssumption, ImportNotes, Kind, Target
+from core.teaching.applications.recording import content_digest
 from core.teaching.applications.stand_ins import StandInContainer, stand_in_containers
 
 STAND_IN = noted("The image {image} of {name} runs as a stand-in.")

@@ -5,6 +5,9 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from core.analysis.resilience.results import Assumption
+from core.lib.kube import aliases
+
+NAMESPACE, CONFIGMAP = aliases.NAMESPACE, "application"  # where a cluster keeps its notes
 
 
 class Kind(StrEnum):

@@ -11,15 +11,13 @@ from core.analysis.resilience.baseline.plan import Plan
 from core.analysis.resilience.manifests import Document, Manifests
 from core.analysis.resilience.manifests.model import MESSAGE_MAX
 from core.analysis.resilience.results import Assumption
-from core.lib.kube import aliases
 from core.lib.kube.objects import Obj
 from core.lib.language import noted
-from core.teaching.applications.notes import Kind, Target
+from core.teaching.applications.notes import CONFIGMAP, NAMESPACE, Kind, Target
 
 if TYPE_CHECKING:
     from core.teaching.applications.planning import ImportPlan
 
-NAMESPACE, CONFIGMAP = aliases.NAMESPACE, "application"
 ENTRIES_MAX = 100  # of each list, so that the ConfigMap stays below its limit of 1 MiB
 FILE_MAX = 200  # characters
 ENTRY_KINDS = ("Service", "Ingress", "HTTPRoute")

@@ -39,6 +39,10 @@ SCRIPT_MINUTES = 30  # of cluster time
 WORK_MAX = 400_000  # units of `core.simulator.jobs.work`
 FIRST_KINDS = ("Namespace", "CustomResourceDefinition")
 
+EXPORTED = noted(
+    "{object} has a resourceVersion, so it was exported from a cluster. "
+    "To run an export, paste it into “Open your application” on the home page."
+)
 TOO_LONG = noted("the script was stopped, because it did not end within {most} minutes of cluster time")
 TOO_COSTLY = noted("the script was stopped, because it and its cluster took too much processor time or memory")
 
@@ -73,6 +77,7 @@ class LimitedCluster(VirtualCluster):
 
 def create_cluster(description: Description, requester: Requester) -> Cluster:
     """Create and start the cluster. If that fails, none remains. Raises BadCluster."""
+    _refuse_export(description.beginning.objects)
     kinds = {obj["kind"] for obj in description.beginning.objects}
     waits_for_account = {"Namespace", "Pod"} <= kinds  # a Pod is rejected until its Namespace has a ServiceAccount
     if not (description.script.commands or description.placement or waits_for_account):  # you see the Pods start
@@ -87,6 +92,13 @@ def create_cluster(description: Description, requester: Requester) -> Cluster:
     if state is None:
         raise BadCluster(TOO_COSTLY)
     return begin_with_free_name(state, NAME, "link")
+
+
+def _refuse_export(objects: tuple[Obj, ...]) -> None:
+    """A link creates its objects as they are written. Only an import removes the state of another cluster."""
+    for obj in objects:
+        if obj["metadata"].get("resourceVersion"):
+            raise BadCluster(EXPORTED.format(object=gallery.title_of(obj)))
 
 
 def start_time() -> float:
@@ -112,7 +124,7 @@ def set_up(description: Description, start: float) -> Checkpoint:
 
 
 def _refuse(obj: Obj, error: ApiError) -> None:
-    raise ScriptFailed(gallery.REJECTED.format(error=error.message))
+    raise ScriptFailed(gallery.rejection(obj, error))
 
 
 @contextmanager

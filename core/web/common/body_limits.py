@@ -9,16 +9,21 @@ from core.simulator.engine.history.clusterfile.reading import PLAIN_MAX
 
 KIB, MIB = 1 << 10, 1 << 20
 FORM_OVERHEAD = 64 * KIB  # for the boundaries and other fields of a multipart form around a file
+APPLICATION_MAX = 64 * MIB  # of the files of an import, among which a zip can have a whole repository
 UPLOADS_MAX = 1024 * MIB  # of all bodies above the anonymous limit that one host holds at a time
 
 
 @dataclass(frozen=True, slots=True)
 class BodyLimit:
-    """`message` names `size`. A body may exceed it by `overhead`; the route then checks the file itself."""
+    """`message` names `size`. A body may exceed it by `overhead`; the route then checks the file itself.
+
+    A body of up to `in_memory` bytes never goes to a temporary file, because it can have the values of Secrets.
+    """
 
     size: int
     message: str
     overhead: int = 0
+    in_memory: int = 0
 
     def allows(self, size: int) -> bool:
         """Whether a body can have this many bytes."""

@@ -107,12 +107,6 @@ class NewClusterForm(CommandForm):
     without = Names()
 
 
-class ImportForm(forms.Form):
-    """A cluster file. The import checks its content, and `name_of` shortens its name."""
-
-    file = forms.FileField(allow_empty_file=True)
-
-
 class FaultForm(CommandForm):
     """A fault: `verb` applied to `target`, or to the network link between `target` and `peer`, with the amount `value`."""
 

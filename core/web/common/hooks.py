@@ -90,6 +90,18 @@ def has_hidden_cause(cluster: Cluster) -> bool:
     return hasattr(cluster, "run") and bool(_hook("has_hidden_cause", lambda run: False)(cluster.run))
 
 
+def assumptions_panel(cluster: Cluster) -> object | None:
+    """Return the content of the assumptions panel, or None if the cluster was not imported or must not show it."""
+    panel: object | None = _hook("assumptions_panel", lambda cluster: None)(cluster)
+    return panel
+
+
+def packed_input(manifests: object) -> bytes:
+    """Return what a report stores of its `Manifests` to open them as a cluster. It has no values of Secrets."""
+    packed: bytes = _hook("packed_input", lambda manifests: b"")(manifests)
+    return packed
+
+
 def _hook(name: str, default: Callable[..., Any]) -> Callable[..., Any]:
     path = settings.DASHBOARD_HOOKS.get(name)
     hook: Callable[..., Any] = import_string(path) if path else default

@@ -8,6 +8,7 @@ from django.template.loader import render_to_string
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET
 
+from core.lib.language import translate_noted
 from core.simulator.jobs import positions
 
 
@@ -23,5 +24,6 @@ def job_position(request: HttpRequest) -> HttpResponse:
     """Return the job's position or progress as a sentence, or an empty response."""
     kinds = positions.QUEUE, positions.ATTEMPT, positions.SCENE, positions.PERCENT
     context = {kind: positions.get(browser_key(request), kind) for kind in kinds}
-    text = render_to_string("dashboard/job_position.html", context)
-    return HttpResponse(text.strip(), "text/plain; charset=utf-8")
+    text = render_to_string("dashboard/job_position.html", context).strip()
+    text = text or translate_noted(positions.stage(browser_key(request)))
+    return HttpResponse(text, "text/plain; charset=utf-8")

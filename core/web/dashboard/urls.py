@@ -5,7 +5,7 @@ from dataclasses import replace
 from django.views.decorators.http import require_GET
 
 from core.web.common import trouble
-from core.web.common.body_limits import CLUSTER_FILE, MANIFEST
+from core.web.common.body_limits import MANIFEST
 from core.web.common.job_position import job_position
 from core.web.common.policies import (
     ALWAYS_OPEN,
@@ -33,7 +33,7 @@ from core.web.dashboard.views.compare import compare
 from core.web.dashboard.views.dashboard import dashboard, replay, snapshot, timeline
 from core.web.dashboard.views.find import find
 from core.web.dashboard.views.glossary import glossary
-from core.web.dashboard.views.home import home, open_file
+from core.web.dashboard.views.home import home
 from core.web.dashboard.views.inspector import inspect, misspelt
 from core.web.dashboard.views.kubectl import kubeconfig
 from core.web.dashboard.views.matrix import matrix
@@ -52,7 +52,6 @@ DO_BY_HAND = replace(BY_HAND, open_to_teams=True)
 
 urlpatterns = [
     route("", home, "home", replace(MAKE, open_during_exam=True), "first-failure/"),
-    route("open", open_file, "open-file", replace(MAKE, body_limit=CLUSTER_FILE)),
     route("glossary/", glossary, "glossary", ALWAYS_OPEN),
     route("manual/", manual.index, "manual", ALWAYS_OPEN),
     route("manual/<path:address>", manual.page, "manual-page", ALWAYS_OPEN),

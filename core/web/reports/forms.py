@@ -6,9 +6,9 @@ from django.http import HttpRequest
 
 from core.analysis.resilience.results import BASELINE, Options
 from core.lib.language import marked, tr
+from core.web.common.uploads import BadForm
 
 UPLOAD_MAX = 4 << 20  # bytes of all files
-PATH_MAX = 255  # characters
 NUMBERS = {
     "rate": (marked("Requests per second"), 1, 1000),
     "nodes": (marked("Worker nodes"), 1, 12),
@@ -16,11 +16,6 @@ NUMBERS = {
     "seed": (marked("Seed"), 0, 999_999_999),
 }
 """The label and the range of each numeric option."""
-TOO_LARGE = marked("the files are too large: the limit is {limit}")
-
-
-class BadForm(ValueError):
-    """The message explains what to change, in the reader's language."""
 
 
 def options_of(request: HttpRequest) -> Options:
@@ -46,22 +41,3 @@ def fields_of(options: Options, *, is_upload: bool) -> list[tuple[str, str, int,
     if not (is_upload and is_chosen):
         values["nodes"] = ""
     return [(name, *NUMBERS[name], value) for name, value in values.items()]
-
-
-def files_of(request: HttpRequest) -> dict[str, bytes]:
-    """Return the files by path. An upload has only a base name, so the page sends the paths too. Raises BadForm."""
-    uploads = request.FILES.getlist("files")
-    if not uploads:
-        raise BadForm(tr("choose at least one file"))
-    if sum(upload.size or 0 for upload in uploads) > UPLOAD_MAX:
-        raise BadForm(too_large())
-    paths = request.POST.getlist("paths") or [upload.name or "" for upload in uploads]
-    are_valid = all(0 < len(path) <= PATH_MAX and "\0" not in path for path in paths)
-    if not are_valid or not len(set(paths)) == len(paths) == len(uploads):
-        raise BadForm(tr("each file needs its own name, of at most {most} characters", most=PATH_MAX))
-    return {path: upload.read() for path, upload in zip(paths, uploads, strict=True)}
-
-
-def too_large() -> str:
-    """Return the message for files above the limit."""
-    return tr(TOO_LARGE, limit=f"{UPLOAD_MAX >> 20} MiB")

@@ -118,6 +118,8 @@ def _store_results(run: ResilienceRun, requester: Requester, files: dict[str, by
                     runs.update(run, progress=asdict(result))
                 case StoredBaseline():
                     runs.update(run, **result._asdict())
+                case bytes():
+                    runs.update(run, manifests=result)
                 case dict():
                     runs.update(run, diagrams=result)
                 case Row():

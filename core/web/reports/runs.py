@@ -14,6 +14,7 @@ from core.simulator.engine.clock import WallClock
 
 RUNS_MAX = 8  # in one scope
 BASELINE_MAX = 4 << 20  # compressed bytes; a run with a larger baseline has no replays
+LARGE_FIELDS = ("baseline", "manifests", "report", "diagrams")
 
 State = ResilienceRun.State
 
@@ -27,7 +28,9 @@ class Scope(NamedTuple):
     def runs(self) -> QuerySet[ResilienceRun]:
         """Return the runs, oldest first. Their large fields load on first use."""
         runs = ResilienceRun.objects.filter(cluster=self.cluster, owner=self.owner)
-        return runs.defer("baseline", "report", "diagrams").annotate(has_baseline=Q(baseline__isnull=False))
+        return runs.defer(*LARGE_FIELDS).annotate(
+            has_baseline=Q(baseline__isnull=False), has_manifests=Q(manifests__isnull=False)
+        )
 
 
 def create(scope: Scope, requester: str, files: Sequence[str], options: Options) -> ResilienceRun:
@@ -47,7 +50,7 @@ def create(scope: Scope, requester: str, files: Sequence[str], options: Options)
 
 def running() -> QuerySet[ResilienceRun]:
     """Return the runs that are queued or in progress."""
-    return ResilienceRun.objects.filter(state=State.RUNNING).defer("baseline", "report", "diagrams")
+    return ResilienceRun.objects.filter(state=State.RUNNING).defer(*LARGE_FIELDS)
 
 
 def update(run: ResilienceRun, **fields: Any) -> bool:

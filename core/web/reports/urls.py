@@ -2,13 +2,14 @@
 
 from dataclasses import replace
 
-from core.web.common.body_limits import FORM_OVERHEAD, BodyLimit
+from core.web.common.body_limits import BodyLimit
 from core.web.common.policies import CLUSTER, MAKE, WORK_UNLESS_DRILL, route
+from core.web.common.uploads import PATHS_OVERHEAD, TOO_LARGE
 from core.web.reports import views
-from core.web.reports.forms import TOO_LARGE, UPLOAD_MAX
+from core.web.reports.forms import UPLOAD_MAX
 
 HELP = "reference/resilience/#in-the-dashboard"
-REPORT_FILES = BodyLimit(UPLOAD_MAX, TOO_LARGE, FORM_OVERHEAD)
+REPORT_FILES = BodyLimit(UPLOAD_MAX, TOO_LARGE, PATHS_OVERHEAD, in_memory=UPLOAD_MAX + PATHS_OVERHEAD)
 START_IN_CLUSTER = replace(WORK_UNLESS_DRILL, body_limit=REPORT_FILES)
 
 urlpatterns = [

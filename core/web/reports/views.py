@@ -3,7 +3,6 @@
 from http import HTTPStatus
 from typing import Any
 
-from django.conf import settings
 from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
@@ -21,6 +20,7 @@ from core.web.common.access.visitor import requester_for, visitor_of
 from core.web.common.found import cluster_named
 from core.web.common.pages import is_connected, waits_for_job
 from core.web.common.security import BOTH, HtmxHttpRequest, framed
+from core.web.common.uploads import FILES_MAX, BadForm, files_of
 from core.web.reports import document, forms, jobs, runs
 from core.web.reports.runs import Scope
 from core.web.reports.stored_baseline import StoredBaseline
@@ -34,18 +34,20 @@ REPLAY_POLICY = "frame-ancestors 'self'"  # a recording has the rest of its poli
 @never_cache
 def page(request: HtmxHttpRequest, name: str = "") -> HttpResponse:
     """Show a run, by default the newest. While it runs, htmx polls for the report alone."""
-    scope = _scope(request, name)
+    scope = scope_of(request, name)
     jobs.fail_interrupted()
     stored = list(scope.runs())
-    run = _numbered(stored, request.GET.get("run")) or next(reversed(stored), None)
+    run = numbered(stored, request.GET.get("run")) or next(reversed(stored), None)
     busy = runs.running().filter(requester=requester_for(request.visitor).key).first()
+    may_create = Permission.MAKE in request.visitor.rights()
     context: dict[str, Any] = {
         "cluster": scope.cluster,
         "runs": stored,
         "run": run,
-        "busy_url": _url(busy.cluster, busy) if busy and busy != run else "",
+        "busy_url": url_of(busy.cluster, busy) if busy and busy != run else "",
         "is_read_only": bool(name) and request.visitor.is_read_only(name),
-        "has_labs": Permission.MAKE in request.visitor.rights(),
+        "has_labs": may_create,
+        "may_create": may_create,
     }
     if run:
         context |= _report_context(request, stored, run)
@@ -58,40 +60,41 @@ def page(request: HtmxHttpRequest, name: str = "") -> HttpResponse:
 @require_POST
 def start(request: HttpRequest, name: str = "") -> HttpResponse:
     """Start a run of the uploaded files, or with `source=cluster` of the cluster."""
-    scope = _scope(request, name)
+    scope = scope_of(request, name)
     try:
-        files = {} if name and request.POST.get("source") == "cluster" else forms.files_of(request)
+        is_of_cluster = bool(name) and request.POST.get("source") == "cluster"
+        files = {} if is_of_cluster else files_of(request, forms.UPLOAD_MAX)
         run = jobs.start(scope, requester_for(visitor_of(request)), files, forms.options_of(request))
-    except (forms.BadForm, JobFailed) as error:
+    except (BadForm, JobFailed) as error:
         messages.error(request, translate_noted(str(error)))
-        return redirect(_url(scope.cluster))
-    return redirect(_url(scope.cluster, run))
+        return redirect(url_of(scope.cluster))
+    return redirect(url_of(scope.cluster, run))
 
 
 @require_POST
 def cancel(request: HttpRequest, name: str = "") -> HttpResponse:
     """Stop a run, and keep the rows that it has."""
-    scope = _scope(request, name)
-    if run := _numbered(list(scope.runs()), request.POST.get("run")):
+    scope = scope_of(request, name)
+    if run := numbered(list(scope.runs()), request.POST.get("run")):
         runs.update(run, state=runs.State.CANCELED)
-    return redirect(_url(scope.cluster, run))
+    return redirect(url_of(scope.cluster, run))
 
 
 @require_POST
 def delete(request: HttpRequest, name: str = "") -> HttpResponse:
     """Delete a run and its copy of the application."""
-    scope = _scope(request, name)
-    if run := _numbered(list(scope.runs()), request.POST.get("run")):
+    scope = scope_of(request, name)
+    if run := numbered(list(scope.runs()), request.POST.get("run")):
         run.delete()
-    return redirect(_url(scope.cluster))
+    return redirect(url_of(scope.cluster))
 
 
 @require_GET
 @never_cache
 def download(request: HttpRequest, name: str = "") -> HttpResponse:
     """Return a finished run as an HTML file."""
-    stored = list(_scope(request, name).runs())
-    run = _numbered(stored, request.GET.get("run"))
+    stored = list(scope_of(request, name).runs())
+    run = numbered(stored, request.GET.get("run"))
     if run is None or not run.is_finished:
         raise Http404(tr("This run was deleted, or has not finished."))
     report = Report.from_json(run.report)
@@ -108,7 +111,7 @@ def download(request: HttpRequest, name: str = "") -> HttpResponse:
 @never_cache
 def replay(request: HttpRequest, name: str = "") -> HttpResponse:
     """Repeat the row `?fault=` or the `?finding=` on a copy of the run's baseline, and return it as a recording."""
-    run = _numbered(list(_scope(request, name).runs()), request.GET.get("run"))
+    run = numbered(list(scope_of(request, name).runs()), request.GET.get("run"))
     experiment = _experiment(request, Report.from_json(run.report)) if run else None
     if run is None or run.baseline is None or experiment is None:
         return _no_replay(tr("This run was deleted, or has not finished."), HTTPStatus.NOT_FOUND)
@@ -133,16 +136,19 @@ def _no_replay(message: str, status: HTTPStatus) -> HttpResponse:
     return framed(HttpResponse(message, "text/plain; charset=utf-8", status), REPLAY_POLICY)
 
 
-def _scope(request: HttpRequest, name: str) -> Scope:
+def scope_of(request: HttpRequest, name: str) -> Scope:
+    """Return the runs of the cluster `name`, or else those of the visitor."""
     return Scope(cluster_named(name), None) if name else Scope(None, visitor_of(request).user)
 
 
-def _url(cluster: Cluster | None, run: ResilienceRun | None = None) -> str:
+def url_of(cluster: Cluster | None, run: ResilienceRun | None = None) -> str:
+    """Return the address of a run, or of the newest one."""
     path = reverse("report", args=[cluster.name]) if cluster else reverse("resilience")
     return f"{path}?run={run.number}" if run else path
 
 
-def _numbered(stored: list[ResilienceRun], number: str | None) -> ResilienceRun | None:
+def numbered(stored: list[ResilienceRun], number: str | None) -> ResilienceRun | None:
+    """Return the run that a parameter names."""
     return next((run for run in stored if str(run.number) == number), None)
 
 
@@ -150,7 +156,7 @@ def _compared(request: HttpRequest, stored: list[ResilienceRun], run: Resilience
     """Return the requested run, or by default the previous one of the cluster or of one of the same files."""
     others = [other for other in stored if other.is_finished and other != run]
     if "with" in request.GET:
-        return _numbered(others, request.GET["with"])
+        return numbered(others, request.GET["with"])
     related = [other for other in others if other.files == run.files or set(other.files) & set(run.files)]
     return next((other for other in reversed(related) if other.number < run.number), None)
 
@@ -174,6 +180,6 @@ def _form_context(request: HttpRequest, options: Options, run: ResilienceRun | N
     return {
         "options": options,
         "numbers": forms.fields_of(options, is_upload=bool(run and run.files)),
-        "upload": {"bytes": forms.UPLOAD_MAX, "files": settings.DATA_UPLOAD_MAX_NUMBER_FILES},
+        "upload": {"bytes": forms.UPLOAD_MAX, "files": FILES_MAX},
         "clusters": visitor_of(request).clusters().filter(guest=False)[:CLUSTERS_MAX],
     }

@@ -10,7 +10,7 @@ from core.analysis.readmodel.secret_filter import CheckpointFilter
 from core.analysis.resilience import injection
 from core.analysis.resilience.analysis import analyze
 from core.analysis.resilience.baseline import Baseline
-from core.analysis.resilience.manifests import BadInput, read_files
+from core.analysis.resilience.manifests import BadInput, Manifests, read_files
 from core.analysis.resilience.masks import rewritten
 from core.analysis.resilience.results import Experiment, Options, Report, Row
 from core.lib.language import speaking
@@ -19,6 +19,7 @@ from core.simulator.engine.history import clusterfile
 from core.simulator.engine.history.clusterfile.layout import PARTS, fields_of
 from core.simulator.engine.history.past import earliest
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint, Table
+from core.web.common import hooks
 from core.web.dashboard.lanes import Period
 from core.web.dashboard.recording.page import recording_of
 from core.web.reports.diagram import diagrams_of
@@ -31,10 +32,13 @@ LEAD_IN = 3  # virtual seconds of a recording before its fault
 def report(source: dict[str, bytes] | Checkpoint, options: Options, workers: int) -> Iterator[object]:
     """Yield the results of `analyze`, with the baseline in its stored form, and the diagrams before the report.
 
-    Bad input gives a list of problems.
+    Uploaded files first give the bytes for *Open as a cluster*. Bad input gives a list of problems.
     """
     try:
-        for result in analyze(source if isinstance(source, Checkpoint) else read_files(source), options, workers):
+        application = source if isinstance(source, Checkpoint) else read_files(source)
+        if isinstance(application, Manifests) and (packed := hooks.packed_input(application)):
+            yield packed
+        for result in analyze(application, options, workers):
             if isinstance(result, Baseline):
                 baseline = result
                 if len((stored := _packed(baseline.checkpoint)).baseline) <= BASELINE_MAX:

@@ -55,7 +55,7 @@ others:
      "/api/clusters", "/api/clusters/{name}", "/api/clusters/{name}/status", "/api/clusters/{name}/faults",
      "/api/clusters/{name}/faults/{seq}", "/api/clusters/{name}/predictions", "/api/clusters/{name}/programmes",
      "/api/clusters/{name}/admission", "/api/clusters/{name}/why/{subject}", "/api/clusters/{name}/follow/{revision}",
-     lab, lab-step, lab-commands, lab-picture, post-mortem, game-day-runs, showing, me, home,
+     lab, lab-step, lab-commands, lab-picture, post-mortem, game-day-runs, showing, me, home, assumptions,
      status, why, cluster list, lab grade, lab compare]
   an action, which returns at most a message:
     [open-file, delete, do-fault, do-clock, do-reset, do-fork, do-keep, do-share, do-admission, do-deed, do-by-hand,
@@ -63,6 +63,7 @@ others:
      stand-in,
      do-programme, "/api/clusters/{name}/fork", "/api/clusters/{name}/reset", "/api/clusters/{name}/clock/{action}",
      resilience-start, resilience-cancel, resilience-delete, report-start, report-cancel, report-delete,
+     resilience-open, report-open, do-users,
      begin-lab, lab-draft, do-lab, link-exercise, link-manifests, link-cluster, begin-drill, exam-task, exam-flag,
      end-exam, begin-exam, do-challenge, begin-script, do-showing, do-poll, change-teams, do-live-drill, ask-to-project,
      stop-projecting, live-debrief-step, add-live-fault, do-class, allow-changes, allow-team-changes, next-assignment,

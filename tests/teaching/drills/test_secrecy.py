@@ -62,6 +62,7 @@ WITHOUT_CLUSTER_STATE = {
         "resilience-start",
         "resilience-cancel",
         "resilience-delete",
+        "resilience-open",
         "resilience-file",
         "resilience-replay",
     ),

@@ -171,7 +171,12 @@ def test_a_script_runs_in_a_new_cluster_and_changes_nothing_else(client):
         ("script: |\n  > run 1s\n  > run forever", "cluster.yaml:3"),
         pytest.param("script: |\n" + "  > ls\n" * 201, "too many commands", id="long"),
         (f"{SMALL}---\napiVersion: v1\nkind: Pod", "line 4: each object needs metadata"),
-        (SMALL + "---\n" + POD.replace("tea, namespace: shop", "<b>tea"), "rejected one of the initial objects"),
+        (SMALL + "---\n" + POD.replace("tea, namespace: shop", "<b>tea"), "initial objects, Pod <b>tea: "),
+        pytest.param(
+            SMALL + "---\n" + POD.replace("namespace: shop", "resourceVersion: '7'"),
+            "Pod tea has a resourceVersion, so it was exported from a cluster. To run an export, paste it into “Open your",
+            id="export",
+        ),
         *(
             pytest.param(f"{SMALL}script: '> {line}'", message, id=line)
             for line, message in (

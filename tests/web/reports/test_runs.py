@@ -106,6 +106,16 @@ def upload(browser, page=PAGE, content=b"kind: Pod", **fields):
     return browser.post(f"{page}start", {"files": SimpleUploadedFile("web.yaml", content), **fields}, follow=True).text
 
 
+def test_a_run_offers_a_cluster_only_if_it_has_kept_its_files(client, children):
+    upload(client)
+    children.send(ONE_REPLICA)
+    assert "Open as a cluster" not in client.get(PAGE).text
+    assert client.post(f"{PAGE}open", {"run": 1}).status_code == 404
+    upload(client)
+    children.send(b"packed", ONE_REPLICA)
+    assert "Open as a cluster" in client.get(PAGE).text
+
+
 def test_rows_appear_as_they_arrive(client, children):
     upload(client, paths="base/web.yaml", rate="20")
     children.send(StoredBaseline(b"x", ""), Progress(1, 9, "Draining"), NODE)
@@ -217,6 +227,8 @@ def test_runs_are_bounded_and_bad_input_deletes_none(client, children, monkeypat
         ({"files": []}, "at least one file"),
         ({"paths": ["a", "b"]}, "its own name"),
         ({"paths": "a" * 300}, "its own name"),
+        ({"sizes": "4,4", "paths": ["a", "b"]}, "upload is incomplete"),
+        ({"sizes": "-1,10", "paths": ["a", "b"]}, "upload is incomplete"),
         *(({"nodes": text}, "enter a whole number") for text in ("0", "99", "-1", "x", "9" * 5000)),
     ],
 )

@@ -7,7 +7,7 @@ Start with: `starts/guestbook.yaml`.
 """
 
 import re
-from collections.abc import Iterable
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import cache
@@ -34,7 +34,7 @@ BLANK = "blank"
 WELCOME = "welcome"  # the main button of a static site opens it; the home page does not list it
 MANAGE = re.compile(r"^(python |\./)manage\.py")  # replaced by the command that the user has
 
-REJECTED = noted("the API server rejected one of the initial objects: {error}")
+REJECTED = noted("the API server rejected one of the initial objects, {object}: {error}")
 
 
 @dataclass(frozen=True, slots=True)
@@ -110,16 +110,28 @@ def install(cluster: Cluster, objects: tuple[Obj, ...]) -> None:
     try:
         if objects:
             furnish(cluster, objects)
-    except ApiError as error:
+    except clusters.BadCluster:
         clusters.delete(cluster)
-        raise clusters.BadCluster(tr(REJECTED, error=error.message)) from None
+        raise
     if cluster.is_kubeadm and objects:  # its first checkpoint was saved before it had them
         SavedCheckpoint.objects.filter(cluster=cluster).delete()
         checkpoints.keep(cluster, checkpoints.Why.BEGUN)
 
 
-def furnish(cluster: Cluster, objects: Iterable[Obj]) -> None:
-    """Have the objects made. Raises ApiError."""
-    for answer in server_of(cluster.pk).execute(requests_for(objects)):
-        if isinstance(answer, ApiError):
-            raise answer
+def furnish(cluster: Cluster, objects: Sequence[Obj]) -> None:
+    """Create the objects. Raises clusters.BadCluster for the first one that is rejected."""
+    responses = server_of(cluster.pk).execute(requests_for(objects))
+    for obj, response in zip(objects, responses, strict=True):
+        if isinstance(response, ApiError):
+            raise clusters.BadCluster(rejection(obj, response))
+
+
+def rejection(obj: Obj, error: ApiError) -> str:
+    """Return the message for an initial object that the API server has rejected."""
+    return REJECTED.format(object=title_of(obj), error=error.message)
+
+
+def title_of(obj: Obj) -> str:
+    """Return the kind and the name of an object that has not been validated."""
+    metadata = obj["metadata"]
+    return f"{obj['kind']} {metadata.get('name') or metadata.get('generateName', '')}".strip()

@@ -16,6 +16,7 @@ from core.lib.instance.paths import COMMAND
 from core.models import Cluster
 from core.simulator.engine.history.past import Forgotten
 from core.simulator.engine.lifecycle.servers import server_of
+from core.web.common import hooks
 from core.web.common.access.rights import Permission
 from core.web.common.access.visitor import visitor_of
 from core.web.common.found import cluster_named
@@ -41,6 +42,8 @@ def dashboard(request: HttpRequest, name: str) -> HttpResponse:
     context = context_of(request, cluster)
     may_be_game = cluster.pauses_at_stop or "challenge" in request.GET  # saves others a query
     context["is_game"] = may_be_game and hasattr(cluster, "challenge_run")
+    if "work" in context["may"] and not context["beside"]:  # it quotes uploaded files, which viewers must not see
+        context["assumptions"] = hooks.assumptions_panel(cluster)
     response = render(request, "dashboard/stage.html", context)
     return framed(response, BESIDE) if context["beside"] else response
 

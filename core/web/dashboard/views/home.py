@@ -1,37 +1,39 @@
 """The home page: a live cluster, the ways to learn and teach, all clusters, the examples, and the forms for a new one."""
 
-from pathlib import Path
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
-from django.utils.text import slugify
 from django.views.decorators.csrf import ensure_csrf_cookie
-from django.views.decorators.http import require_http_methods, require_POST
+from django.views.decorators.http import require_http_methods
 
 from core.lib.kube.addons import ADDONS
 from core.lib.kube.cluster_options import OPTION_HELP
-from core.lib.language import tr
 from core.models import Cluster
 from core.simulator.engine.creation import clusters
-from core.simulator.engine.history import forks
 from core.simulator.engine.lifecycle.etcd_status import SIZES
 from core.web.common import hooks
 from core.web.common.access.rights import Permission
 from core.web.common.access.visitor import Visitor, visitor_of
+from core.web.common.body_limits import APPLICATION_MAX, CLUSTER_FILE, MANIFEST, MIB
 from core.web.common.errors import BadRequest
-from core.web.common.forms import ImportForm
 from core.web.common.security import BOTH, HtmxHttpRequest
+from core.web.common.uploads import FILES_MAX
 from core.web.dashboard import gallery
-from core.web.dashboard.actions import CLUSTER_DEFAULTS, create_cluster, person
+from core.web.dashboard.actions import CLUSTER_DEFAULTS, create_cluster
 from core.web.dashboard.inspect.etcd.words import survives
 from core.web.dashboard.portable_links import remember_fragment
 from core.web.dashboard.views.cards import card_of
 from core.web.dashboard.views.live_cluster import live_cluster
 
 OWN_NAME = "lab"
-NAME_CHARS = 50  # taken from a file name; leaves space for a numeric suffix
+UPLOAD_LIMITS = {
+    "bytes": APPLICATION_MAX,
+    "cluster_bytes": CLUSTER_FILE.size,
+    "text": MANIFEST.size - MIB,  # leaves room for the other fields
+    "files": FILES_MAX,
+}
 EXPERT_SETTINGS = [name for name in CLUSTER_DEFAULTS if name not in ("name", "workers")]
 
 
@@ -69,33 +71,20 @@ def begin(request: HttpRequest) -> HttpResponse:
     return redirect(f"{reverse('stage', args=[cluster.name])}?start={slug}")
 
 
-@require_POST
-def open_file(request: HttpRequest) -> HttpResponse:
-    """A cluster from a file, under its name there or the next that is free."""
-    form, values = ImportForm(files=request.FILES), default_fields()
-    if not form.is_valid():
-        return page(request, values, tr("choose a cluster file to import"), form="import")
-    file = form.cleaned_data["file"]
-    try:
-        cluster = forks.unpack(file, gallery.free_name(name_of(file.name)), by=person(request))
-    except clusters.BadCluster as error:
-        return page(request, values, str(error), form="import")
-    return redirect("stage", cluster.name)
-
-
-def name_of(file: str) -> str:
-    """A name for a cluster, of that of its file: browsers call a second download `demo (1).cvz`."""
-    return slugify(Path(file).stem).replace("_", "-")[:NAME_CHARS].strip("-") or OWN_NAME
-
-
-def page(request: HttpRequest, values: dict[str, Any], problem: str = "", form: str = "") -> HttpResponse:
-    """Return the home page. `values` fills its fields, and `problem` is the error of `form`."""
+def page(
+    request: HttpRequest, values: dict[str, Any], problem: str = "", form: str = "", pasted: str = ""
+) -> HttpResponse:
+    """Return the home page. `values` and `pasted` fill its fields, and `problem` is the error of `form`."""
     context = {
         **shown(visitor_of(request)),
         "values": {name: str(value) for name, value in values.items()},
         "has_expert_settings": any(str(values[name]) != str(CLUSTER_DEFAULTS[name]) for name in EXPERT_SETTINGS),
         "problem": problem,
         "failed_form": form,
+        "pasted": pasted,
+        "has_refused_files": form == "open" and bool(request.FILES or not pasted),
+        "has_refused_text": bool(pasted) and not request.FILES,
+        "upload": UPLOAD_LIMITS,
         "progress": hooks.lab_progress(request),
         "can_teach": Permission.TEACH in visitor_of(request).rights(),
         "name_pattern": clusters.NAME_PATTERN,

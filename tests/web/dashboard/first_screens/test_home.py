@@ -92,16 +92,16 @@ def test_expert_settings_stay_closed_after_another_error(client: Client, fields:
     [
         ("home", FORM | {"name": "No Name"}, "Create a cluster"),
         ("home", {"start": "unknown"}, "Start from an example"),
-        ("open-file", {}, "Import a cluster"),
-        ("open-file", {"file": SimpleUploadedFile("a.cvz", b"text")}, "Import a cluster"),
+        ("open-file", {}, "Open your application"),
+        ("open-file", {"file": SimpleUploadedFile("a.cvz", b"text")}, "Open your application"),
     ],
 )
 def test_an_error_and_the_focus_are_in_the_form_that_failed(
     client: Client, route: str, fields: dict, title: str
 ) -> None:
     page = parse(client.post(reverse(route), fields).text)
-    (problem,) = page.by_class("problem")
+    (problem,) = [each for each in page.by_class("problem") if "hidden" not in each.attributes]
     assert problem.parent.all("h2")[0].label == title
     focused = [each for each in page.walk() if "autofocus" in each.attributes]
     assert len(focused) == 1
-    assert focused[0] in problem.parent.all("input", "select")
+    assert focused[0] in problem.parent.all("input", "select", "button")
