@@ -44,9 +44,9 @@ function reportStep(response) {
 
 function arrangePanes() {
   const has = (selector) => Boolean(article().querySelector(selector));
-  const { level, parts = '' } = article().dataset;
+  const { level, parts = '', browse } = article().dataset;
   const needsHeight = Boolean(parts) || ['components', 'internals', 'objects', 'traffic', 'application', 'connections', 'permissions'].includes(level);
-  showStep({ id: `${location.pathname}${place}${layout}`, layout, hasProgram: has('[data-code]'), hasManifest: has('[data-manifest]'), hasCommand: has('.prose [data-type]'), needsHeight, favorsEditor: usesNano() });
+  showStep({ id: `${location.pathname}${place}${layout}`, layout, browse, hasProgram: has('[data-code]'), hasManifest: has('[data-manifest]'), hasCommand: has('.prose [data-type]'), needsHeight, favorsEditor: usesNano() });
 }
 
 function showChart() {

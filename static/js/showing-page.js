@@ -18,6 +18,7 @@ const list = document.getElementById('scenes');
 const pausing = list.querySelector('input');
 let opened = ''; // the panel that the script opened
 let arranged = {}; // the data of the caption whose level and layout were applied; the presenter may change them afterward
+let loadedScene = ''; // the scene whose page the Browser pane has loaded
 let isAsking = false;
 let queued = ''; // what the presenter asked for while a request or the scene was still running
 let target = ''; // the scene of a jump
@@ -89,19 +90,27 @@ document.addEventListener('told', ({ detail }) => {
 });
 
 /** Close what the presenter has opened. */
-function resetPanes(layout) {
-  document.dispatchEvent(new CustomEvent('pane:layout', { detail: { layout: layout || 'diagram' } }));
+function resetPanes(layout, browse) {
+  document.dispatchEvent(new CustomEvent('pane:layout', { detail: { layout: layout || 'diagram', browse, waits: true } }));
   if (arranged.act && !isScriptedPanel()) location.hash = opened = '';
+}
+
+/** Load a scene's page once. `scene` is empty until the scene has ended. */
+function loadScenePage(scene, address) {
+  const detail = { name: 'browser', passive: true, address };
+  if (scene && scene !== loadedScene && address) document.dispatchEvent(new CustomEvent('pane:open', { detail }));
+  loadedScene = scene;
 }
 
 /** Arrange the page for the caption, and schedule the next request. */
 function goOn(isNewCaption = false) {
   const told = box.querySelector('.told');
-  const { act, level, layout, opens, waits, detour, pauses, reconciliation } = told.dataset;
+  const { act, level, layout, opens, waits, detour, pauses, reconciliation, browse } = told.dataset;
   announceCaption();
   setSceneReconciliation(JSON.parse(reconciliation || 'null'));
   presentScene(told, act !== arranged.act || level !== arranged.level || detour !== arranged.detour);
-  if (act !== arranged.act || (arranged.detour && !detour)) resetPanes(layout);
+  if (act !== arranged.act || (arranged.detour && !detour)) resetPanes(layout, browse);
+  loadScenePage(waits === undefined && !detour ? act : '', browse);
   const isNewFailure = told.dataset.failed && !arranged.failed;
   arranged = { ...told.dataset };
   for (const button of list.querySelectorAll('button')) button.ariaCurrent = String(button.value === act);

@@ -211,6 +211,13 @@ const loadMatrixView = () => {
 document.addEventListener('levelchange', loadMatrixView);
 loadMatrixView();
 
+let browserPane = null;
+document.addEventListener('pane:opened', async ({ detail }) => {
+  if (detail.name !== 'browser') return;
+  browserPane ??= import('./browser/pane.js').then(({ BrowserPane }) => new BrowserPane(document.getElementById('browser'), () => play.traffic.entries));
+  (await browserPane).open(detail);
+});
+
 bindHistory(past);
 past.follow();
 feed.start();

@@ -77,6 +77,12 @@ def backend_fields(ingress: Obj) -> list[tuple[tuple[str | int, ...], str, Obj]]
     return [(field, route, backend["service"]) for field, route, backend in backends if backend.get("service")]
 
 
+def ingress_address(ingress: Obj) -> str:
+    """Return the address in an Ingress's status, or else that of the simulated controller."""
+    published = ((ingress.get("status") or {}).get("loadBalancer") or {}).get("ingress") or [{}]
+    return str(published[0].get("ip") or CONTROLLER_ADDRESS)
+
+
 def is_backend_port(service_port: Obj, port: int | str) -> bool:
     """Return whether a backend's port, which is a name or a number, means this port of a Service."""
     return port in (service_port.get("name"), service_port["port"])

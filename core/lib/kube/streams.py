@@ -1,6 +1,6 @@
 """Streams into containers: what a client can open, and what it receives."""
 
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
 from typing import Any, NamedTuple, Protocol
 
@@ -16,6 +16,7 @@ REQUEST, ENTER, COMPLETE = b"\0", b"\n", b"\t"
 WINDOW = 128 << 10  # bytes that may wait at each stage of a stream, in each direction
 CLUSTER_STREAMS_MAX, INSTANCE_STREAMS_MAX = 64, 400
 BUSY_STREAMS_MAX = 4  # of a cluster, while half of the streams of its web process are in use
+PREVIEW_BYTES_MAX = 256 << 10  # of a response with its headers
 NO_HOST = "pod {name} does not have a host assigned"
 
 
@@ -92,6 +93,37 @@ class ExternalDial:
 
 
 @dataclass(frozen=True, slots=True)
+class Preview:
+    """An HTTP request from outside the cluster that nothing counts or logs. It does not need the API server.
+
+    `address` is as in `ExternalDial`, or a Service's `namespace/name`. `seed` makes its random choices.
+    The output is a `PreviewResult` as a JSON array on STDERR, and then the response on STDOUT.
+    To give up waiting, close the input.
+    """
+
+    address: str
+    port: int
+    tls: str | None
+    message: str
+    seed: int
+
+
+class PreviewResult(NamedTuple):
+    """`pod` and `service` are the `namespace/name` of what got the request.
+
+    failures  the fields of its `FailedCall`, and of each call between Pods whose error status has caused the one before
+    """
+
+    errno: int = 0
+    pod: str = ""
+    service: str = ""
+    seconds: float = 0.0
+    has_certificate: bool = False
+    failures: Sequence[list[Any]] = ()
+    is_late: bool = False  # the client has given up
+
+
+@dataclass(frozen=True, slots=True)
 class Login:
     """An SSH session on a node, as root. It needs neither the API server nor the kubelet.
 
@@ -124,7 +156,7 @@ class DialResult(NamedTuple):
     certificate: list[Any] | None = None
 
 
-Target = Attach | Exec | PortForward | Dial | ExternalDial | Login | Channel
+Target = Attach | Exec | PortForward | Dial | ExternalDial | Preview | Login | Channel
 
 
 class Output(NamedTuple):

@@ -215,6 +215,9 @@ class Network(Protocol):
     def count_failure(self, call: FailedCall, calls: float, seconds: float = 0.0) -> None:
         """Record calls that have failed in the last `seconds`."""
 
+    def preview_failed(self, client: Connection, call: FailedCall) -> None:
+        """Pass the failure of a preview to its sender, without counting it."""
+
     def version(self) -> tuple[Hashable, int]:
         """Return a value that changes when the routes of steady load may, and one that changes when names may."""
 
@@ -269,6 +272,9 @@ class NoNetwork:
 
     def count_failure(self, call: FailedCall, calls: float, seconds: float = 0.0) -> None:
         """Nothing is recorded."""
+
+    def preview_failed(self, client: Connection, call: FailedCall) -> None:
+        """Do nothing, because no preview can arrive."""
 
     def version(self) -> tuple[Hashable, int]:
         """Nothing changes."""

@@ -10,14 +10,16 @@ from core.linux.kernel.clock import SECOND
 
 CONNECT_TIMEOUT, NO_TIMEOUT = 127.0, 3600.0
 
-ORDINARY, EXACT, EXAMPLE, PROFILE = "", "exact", "example", "profile"
+ORDINARY, EXACT, EXAMPLE, PROFILE, PREVIEW = "", "exact", "example", "profile", "preview"
 """The modes of a process. Its children, its connections and the threads that serve them have the same mode.
 
 EXACT     it waits for the shortest response, because it has several requests open
 EXAMPLE   its requests are part of a steady load: they wait in the queues, but add no work and are not counted
 PROFILE   its request only shows what a server does with it, so it skips queues and injected faults
+PREVIEW   its request is a load of the Browser pane: it meets queues and faults, but is neither counted nor logged
 """
-UNCOUNTED = (EXAMPLE, PROFILE)
+UNCOUNTED = (EXAMPLE, PROFILE, PREVIEW)
+UNLOGGED = (PROFILE, PREVIEW)
 
 
 @dataclass(frozen=True, slots=True)

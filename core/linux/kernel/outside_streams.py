@@ -11,12 +11,13 @@ from core.linux.kernel.tables import KernelTables
 
 
 class Stream:
-    """The outside end of a pipe or socket."""
+    """The outside end of a pipe or socket. With its own `key`, it does not shift the source ports of later ones."""
 
-    def __init__(self, kernel: KernelTables, file: OpenFile) -> None:
+    def __init__(self, kernel: KernelTables, file: OpenFile, key: str = "") -> None:
         self.kernel = kernel
         self.file = file
-        self.key = kernel.outside.add_file(file)
+        self.key = key or kernel.outside.add_file(file)
+        kernel.outside.state.open_files[self.key] = file
 
     @property
     def at_end(self) -> bool:

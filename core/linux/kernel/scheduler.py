@@ -12,7 +12,7 @@ from heapq import heappop
 import orjson
 
 from core.lib.kube.errors import StaleState
-from core.linux.kernel import pools, processes, sockets
+from core.linux.kernel import pools, previews, processes, sockets
 from core.linux.kernel.calls import System
 from core.linux.kernel.calls.replay import Blocked, Exited, ReplayError
 from core.linux.kernel.clock import SECOND, microseconds
@@ -20,7 +20,7 @@ from core.linux.kernel.errors import SIGNALED, HostCallError, Signal, SystemCall
 from core.linux.kernel.interfaces import Network, Supervisor
 from core.linux.kernel.limits import CATCH_UP_UNITS, MANY_PROCESSES, STATE_MAX
 from core.linux.kernel.load.runner import SteadyLoad
-from core.linux.kernel.load_state import Flow
+from core.linux.kernel.load_state import PREVIEW, Flow
 from core.linux.kernel.processes import OOM_KILLED
 from core.linux.kernel.spec import Mount
 from core.linux.kernel.state import OUTSIDE, Process
@@ -203,7 +203,11 @@ class Kernel(KernelTables):
         process.wake, process.waits = None, []
         self.dirty[task.id] = task
         system = self.system_class(self, task, process)
-        status = self._call_program(system)
+        if process.mode == PREVIEW:
+            with previews.own_counters(task):
+                status = self._call_program(system)
+        else:
+            status = self._call_program(system)
         if status and process.argv and not process.has_called:
             system.report_unsent(process.argv[0])
         system.settle()

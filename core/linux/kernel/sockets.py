@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from core.lib.kube.failed_calls import Cause
 from core.lib.kube.stops import DETAIL_MAX, Stop
-from core.linux.kernel import capacity, processes, streams
+from core.linux.kernel import capacity, previews, processes, streams
 from core.linux.kernel.errors import Errno, SystemCallError
 from core.linux.kernel.interfaces import ICMP, TCP, Certificate, Forward, Route, failed_connection, outcome_of
 from core.linux.kernel.limits import CONNECTION_BURST_UNITS, CONNECTIONS_MAX
@@ -149,7 +149,7 @@ def count_failure(kernel: KernelTables, task: Task, client: Connection, error: C
         return
     if call := failed_connection(task.pod.name, error.route, outcome_of(error.errno), is_exec=client.is_exec):
         call = call._replace(protocol=client.protocol, node=task.pod.node, request=client.typed)
-        kernel.network.count_failure(call, calls)
+        previews.report(kernel, client, call, calls)
 
 
 def pass_to_builtin(kernel: KernelTables, client: Connection, route: Route) -> bool:
@@ -225,7 +225,8 @@ def serve_builtin(kernel: KernelTables, task: Task, key: str) -> None:
     file = task.state.open_files.get(key)
     if file is None or (connection := file.connection) is None or not connection.builtin:
         return
-    reply = kernel.network.respond(None if task is kernel.outside else task.pod, connection, task.random())
+    origin = None if task is kernel.outside else task.pod
+    reply = kernel.network.respond(origin, connection, previews.generator_for(task, connection))
     if reply is None:
         return
     if isinstance(reply, Forward) and reply.is_subrequest:

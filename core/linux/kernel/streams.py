@@ -3,22 +3,25 @@
 The peer can be in the same task, in another Pod, or outside the cluster (`outside.py`).
 """
 
+from functools import partial
+
 from core.lib.kube.failed_calls import Cause, FailedCall, request_path
 from core.lib.kube.server_reasons import ReasonKind, ServerReason
 from core.lib.kube.stops import Stop
 from core.lib.kube.typed_requests import TypedRequest
-from core.linux.kernel import traces
+from core.linux.kernel import previews, traces
 from core.linux.kernel.clock import SECOND
 from core.linux.kernel.errors import Errno, SystemCallError
 from core.linux.kernel.interfaces import ANSWERED, CLOSED, ICMP, TCP, TIMED_OUT, UDP, Exchange
 from core.linux.kernel.limits import PIPE_CAPACITY, STRING_MAX
-from core.linux.kernel.load_state import EXAMPLE, PROFILE, Trace
+from core.linux.kernel.load_state import EXAMPLE, ORDINARY, PREVIEW, PROFILE, UNLOGGED, Trace
 from core.linux.kernel.state import OUTSIDE, Connection, OpenFile
 from core.linux.kernel.tables import KernelTables
 from core.linux.kernel.task import Task
 
 STATUS_LINE = len("HTTP/1.1 200")
 INTERNAL_PATHS = "/cluster-viz/"  # requests that stand for another protocol, such as a database login
+DETAILED = (ORDINARY, PREVIEW)  # the modes whose every error is reported, with its path
 
 
 def join(one: Task, one_key: str, other: Task, other_key: str) -> None:
@@ -97,16 +100,14 @@ def _is_intercepted(kernel: KernelTables, task: Task, key: str, data: str) -> bo
     file = task.state.open_files[key]
     found, client = peer_of(kernel, file), file.connection
     assert client is not None
-    if (
-        file.eof
-        or (transit := kernel.network.transit(task.pod, found and found[0].pod, client, data, task.random)) is None
-    ):
+    chance = partial(previews.generator_for, task, client)
+    if file.eof or (transit := kernel.network.transit(task.pod, found and found[0].pod, client, data, chance)) is None:
         return False
     client.stop_detail = transit.faults
     if transit.lag is None or transit.response:
         client.stop = Stop.IMPAIRMENT
     if transit.response and client.protocol == UDP:  # the resolver reports the lookup, and this says why it failed
-        kernel.network.count_failure(_call_of(task, client, Cause.NONE)._replace(is_exec=False), 0)
+        previews.report(kernel, client, _call_of(task, client, Cause.NONE)._replace(is_exec=False), 0)
     if transit.lag is None:
         return True
     server = found[2].connection if found is not None else None
@@ -185,7 +186,7 @@ def _end_subrequest(kernel: KernelTables, task: Task, key: str, response: str) -
 def _log_access(kernel: KernelTables, connection: Connection, response: str) -> None:
     parts, connection.access_log = connection.access_log or [], None
     proxy = kernel.tasks.get(connection.accepted_by[0]) if connection.accepted_by else None
-    if proxy is not None and connection.mode != PROFILE:
+    if proxy is not None and connection.mode not in UNLOGGED:
         size = len(response.partition("\r\n\r\n")[2])
         kernel.write_log(proxy, 1, f" {traces.status_of(response)} {size} ".join(parts) + "\n")
 
@@ -244,7 +245,7 @@ def close(kernel: KernelTables, task: Task, key: str) -> None:
             task.local_reason = kernel.now, connection.reason
         is_answered = connection.answered is not None or not (connection.timed_out or file.eof)
         count(kernel, task, connection, ANSWERED if is_answered else TIMED_OUT if connection.timed_out else CLOSED)
-        is_typed = connection.is_exec and connection.protocol == TCP and not connection.mode
+        is_typed = connection.is_exec and connection.protocol == TCP and connection.mode in DETAILED
         if connection.is_exec and connection.protocol == ICMP:
             kernel.network.count_failure(_call_of(task, connection, Cause.NONE)._replace(protocol=ICMP), 0)
         elif is_typed and connection.path and connection.answered is None:
@@ -252,7 +253,7 @@ def close(kernel: KernelTables, task: Task, key: str) -> None:
         elif connection.reason and connection.head.startswith(("-", "+")):  # Redis
             count_rejection(kernel, task, connection, Cause.REJECTED)
         elif is_typed and is_answered and traces.status_of(connection.head) < traces.FIRST_ERROR:
-            kernel.network.count_failure(_call_of(task, connection, Cause.NONE), 0)
+            previews.report(kernel, connection, _call_of(task, connection, Cause.NONE), 0)
 
 
 def _is_late_by_lag(client: Connection, now: int) -> bool:
@@ -285,10 +286,10 @@ def count(kernel: KernelTables, task: Task, connection: Connection, outcome: str
         attempt=connection.attempt,
     )
     traces.add_connection(task, connection, exchange)
-    if (connection.service or connection.pod) and connection.mode != PROFILE:
+    if (connection.service or connection.pod) and connection.mode not in UNLOGGED:
         kernel.network.count(exchange)
     has_own_reason = connection.reason is not None and connection.reason[0] != ReasonKind.CALL_FAILED
-    is_sampled = not connection.mode or exchange.status == 404 or has_own_reason
+    is_sampled = connection.mode in DETAILED or exchange.status == 404 or has_own_reason
     is_error = is_sampled and exchange.status >= traces.FIRST_ERROR
     if connection.stop == Stop.IMPAIRMENT and not connection.is_exec:  # the fault explains the Service's errors
         return
@@ -308,9 +309,9 @@ def count_rejection(kernel: KernelTables, task: Task, client: Connection, cause:
         call = _call_of(task, client, cause)._replace(node=task.pod.node)
         if client.builtin and not client.pod:
             call = call._replace(address=client.remote.rpartition(":")[0])
-        kernel.network.count_failure(
-            call if client.pod or client.builtin else call._replace(pod=call.client), client.weight
-        )
+        if not (client.pod or client.builtin):
+            call = call._replace(pod=call.client)
+        previews.report(kernel, client, call, client.weight)
 
 
 def _call_of(task: Task, client: Connection, cause: Cause) -> FailedCall:
@@ -321,7 +322,8 @@ def _call_of(task: Task, client: Connection, cause: Cause) -> FailedCall:
         call = call.with_reason(ServerReason(*client.reason))
     if client.stop:
         call = call._replace(stop=client.stop, stop_detail=client.stop_detail)
-    return call._replace(via=client.via, status=traces.status_of(client.head), path="" if client.mode else client.path)
+    path = client.path if client.mode in DETAILED else ""
+    return call._replace(via=client.via, status=traces.status_of(client.head), path=path)
 
 
 def _is_linked(kernel: KernelTables, task: Task, other: Task) -> bool:

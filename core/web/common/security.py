@@ -30,6 +30,7 @@ POLICY = "; ".join(
         "img-src 'self' data:",
         "font-src 'self'",
         " ".join(["connect-src 'self'", *sorted(set(settings.FETCH.values()))]),
+        "frame-src 'self'",
         "form-action 'self'",
         "base-uri 'none'",
         "frame-ancestors 'none'",
@@ -44,12 +45,13 @@ FROM_COOKIE = "from-cookie"  # static/js/commands.js sends it
 
 
 BESIDE = POLICY.replace("frame-ancestors 'none'", "frame-ancestors 'self'")
-BOTH = f"{POLICY}; frame-src 'self'"
-"""For a dashboard that one of our pages shows in a frame, and for that page."""
+"""For a dashboard that one of our pages shows in a frame."""
+SANDBOX = "sandbox; default-src 'none'; style-src 'unsafe-inline'; img-src data:; frame-ancestors 'self'"
+"""For a page that a simulated server has sent."""
 
 
 def framed(response: HttpResponse, policy: str) -> HttpResponse:
-    """The response of one of the two."""
+    """Let our own pages show the response in a frame."""
     response.headers["Content-Security-Policy"] = policy
     response.headers["X-Frame-Options"] = "SAMEORIGIN"
     return response

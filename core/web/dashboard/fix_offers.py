@@ -45,6 +45,8 @@ def fix_offer(view: ClusterView, address: str) -> FixOffer | None:
     """Return the offer for an explanation, or None if it has none. For a visitor, `view` must come from `as_seen`."""
     if view.is_past or view.is_shared or hides_answers(view) or not isinstance(view.objects, WatchCache):
         return None
+    if address.startswith(CALL) and address != CALL:  # a copy cannot repeat a load of the Browser pane
+        return None
     failure = last_failure(view) if address == CALL else None
     step = view.cluster.run.step if hasattr(view.cluster, "run") else None
     version = object_versions(view.objects), failure and failure.seq, step, view.now // KEPT_SECONDS

@@ -27,7 +27,7 @@ from core.web.common.policies import (
 from core.web.dashboard.api.copies import download
 from core.web.dashboard.api.urls import routes
 from core.web.dashboard.manual import views as manual
-from core.web.dashboard.views import by_hand, by_hand_page, commands, editor, fixes, history, recording, trials
+from core.web.dashboard.views import browser, by_hand, by_hand_page, commands, editor, fixes, history, recording, trials
 from core.web.dashboard.views.application import application
 from core.web.dashboard.views.compare import compare
 from core.web.dashboard.views.dashboard import dashboard, replay, snapshot, timeline
@@ -48,6 +48,7 @@ PANEL = replace(LOOK, closed_in_pause=True)
 BUTTON = replace(WORK, closed_in_exam=True, open_to_teams=True)
 SEND_MANIFEST = replace(BUTTON, body_limit=MANIFEST)
 BY_HAND = replace(WORK_UNLESS_DRILL, closed_in_pause=True)
+BROWSE = replace(BUTTON, closed_in_pause=True)
 DO_BY_HAND = replace(BY_HAND, open_to_teams=True)
 
 urlpatterns = [
@@ -77,6 +78,9 @@ urlpatterns = [
     route(f"{CLUSTER}/by-hand/preview", by_hand.preview, "by-hand-preview", BY_HAND),
     route(f"{CLUSTER}/by-hand/advice", by_hand.advice, "by-hand-advice", BY_HAND),
     route(f"{CLUSTER}/by-hand/", by_hand_page.page, "by-hand", DO_BY_HAND, "by-hand/"),
+    route(f"{CLUSTER}/browser/", browser.pane, "browser", BROWSE),
+    route(f"{CLUSTER}/browser/load", browser.load, "browser-load", BROWSE),
+    route(f"{CLUSTER}/browser/frame", browser.frame, "browser-frame", BROWSE),
     route(f"{CLUSTER}/do/apply", editor.apply, "do-apply", SEND_MANIFEST),
     route(f"{CLUSTER}/do/save", editor.save, "do-save", SEND_MANIFEST),
     route(f"{CLUSTER}/editor/check", editor.checked, "cluster-check", replace(WORK, open_to_teams=True)),

@@ -19,7 +19,7 @@ from core.web.common.access.rights import Permission
 from core.web.common.access.visitor import requester_for, visitor_of
 from core.web.common.found import cluster_named
 from core.web.common.pages import is_connected, waits_for_job
-from core.web.common.security import BOTH, HtmxHttpRequest, framed
+from core.web.common.security import HtmxHttpRequest, framed
 from core.web.common.uploads import FILES_MAX, BadForm, files_of
 from core.web.reports import document, forms, jobs, runs
 from core.web.reports.runs import Scope
@@ -52,9 +52,7 @@ def page(request: HtmxHttpRequest, name: str = "") -> HttpResponse:
     if run:
         context |= _report_context(request, stored, run)
     context |= _form_context(request, context["report"].options if run else Options(), run)
-    response = render(request, "resilience/run.html" if request.htmx else "resilience/page.html", context)
-    response.headers["Content-Security-Policy"] = BOTH
-    return response
+    return render(request, "resilience/run.html" if request.htmx else "resilience/page.html", context)
 
 
 @require_POST

@@ -4,6 +4,7 @@
 // that would leave the diagram too narrow, panes share a column: the inspector goes below the lesson, and the editor into the center.
 // The editor needs height, so it hides a pane that shares its column, until that pane is opened again. A low window has no room
 // to share: there, the inspector gets its own column, and a game day's chart takes turns with the diagram.
+// The browser has a column like the editor's, and takes turns with the editor. The inspector shares it, or waits behind it.
 // In a lab and in the Application view, the diagram stays above the editor (`keepsDiagram`). Unless the window is tall, the editor
 // then takes turns with the terminal. With `favorsEditor`, it takes its turn beside the diagram, at full height.
 // A panel that you open from the diagram must not move it: it shares a column if there is one (`sparesDiagram`), and otherwise opens on
@@ -24,13 +25,14 @@ const TALL = 900; // the height at which no panes take turns
 const TABLET = { width: 640, height: 780 }; // from this size, a narrow window stacks panes
 
 const MINIMUM = {
-  width: { lesson: 280, chart: 320, diagram: 320, inspector: 280, terminal: 320, editor: 360 },
-  height: { lesson: 140, chart: 220, diagram: 220, inspector: 140, terminal: 100, editor: 160 },
+  width: { lesson: 280, chart: 320, diagram: 320, inspector: 280, terminal: 320, editor: 360, browser: 300 },
+  height: { lesson: 140, chart: 220, diagram: 220, inspector: 140, terminal: 100, editor: 160, browser: 220 },
 };
 
 const clamp = (value, least, most) => Math.max(least, Math.min(value, most));
 const sum = (numbers) => numbers.reduce((total, each) => total + each, 0);
 const lessonWidth = (width) => clamp(width * 0.32, 320, 500);
+const browserWidth = (width) => clamp(width * 0.32, 320, 560);
 const inspectorWidth = (width) => clamp(width * 0.26, 300, 420);
 
 /** The widths that a lesson can take for a question, from the default to the most that leaves a usable diagram. */
@@ -43,8 +45,9 @@ export function lessonWidths(width) {
 export function columnsOf(open, width, height = Infinity, keepsDiagram = false, favorsEditor = false, sparesDiagram = false) {
   const rivals = open.filter((name) => name === 'chart' || name === 'diagram');
   const covered = height < TALL ? rivals.at(-2) : null;
-  const has = (name) => open.includes(name) && name !== covered;
-  const isBehindEditor = (name) => open.indexOf(name) < open.indexOf('editor');
+  const coveredColumn = open.filter((name) => name === 'editor' || name === 'browser').at(-2);
+  const has = (name) => open.includes(name) && name !== covered && name !== coveredColumn;
+  const isBehindEditor = (name) => has('editor') && open.indexOf(name) < open.indexOf('editor');
   const rest = width - (has('lesson') ? lessonWidth(width) : 0);
   const isWide = rest >= DIAGRAM_USABLE + EDITOR_USABLE;
   const isFavored = favorsEditor && isBehindEditor('terminal') && rest >= MINIMUM.width.diagram + MINIMUM.width.editor;
@@ -54,6 +57,7 @@ export function columnsOf(open, width, height = Infinity, keepsDiagram = false, 
   if (takesTurns) inCenter[isBehindEditor('terminal') ? 'terminal' : 'editor'] = false;
   const center = Object.keys(inCenter).filter((name) => has(name) && inCenter[name]);
   const [lesson, editor, inspector] = [has('lesson') ? ['lesson'] : [], hasEditorColumn ? ['editor'] : [], []];
+  if (has('browser')) return withBrowser(open, lesson, center, rest - browserWidth(width) - inspectorWidth(width));
   if (has('inspector')) {
     const fits = !center.length || rest - (hasEditorColumn ? EDITOR_USABLE : 0) - inspectorWidth(width) >= DIAGRAM_FULL;
     const sparesLesson = lesson.length && !hasEditorColumn && height < LOW;
@@ -63,6 +67,16 @@ export function columnsOf(open, width, height = Infinity, keepsDiagram = false, 
     else if (!isBehindEditor('inspector')) editor.push('inspector');
   }
   return [lesson, center, editor, inspector].filter((column) => column.length);
+}
+
+/** `rest` is the width that the center has beside the browser and the inspector. */
+function withBrowser(open, lesson, center, rest) {
+  const [browser, inspector] = [['browser'], []];
+  if (open.includes('inspector')) {
+    if (!center.length || rest >= DIAGRAM_FULL) inspector.push('inspector');
+    else if (open.indexOf('inspector') > open.indexOf('browser')) (lesson.length ? lesson : browser).push('inspector');
+  }
+  return [lesson, center, browser, inspector].filter((column) => column.length);
 }
 
 /** The side of `pane` at which a column of `width` pixels covers none of `spans`, or null. All are {left, right}. */
@@ -101,6 +115,7 @@ function defaultSizes(columns, { width, height, isTabs, favorsTerminal, favorsLe
   return {
     'lesson.width': isTight ? inspectorWidth(width) : Math.max(usualLessonWidth, columns.length === 2 ? questionWidth : 0),
     'inspector.width': inspectorWidth(width),
+    'browser.width': columns.length > 2 ? inspectorWidth(width) : browserWidth(width),
     'editor.width': clamp(rest - DIAGRAM_FULL, isTight ? EDITOR_NARROW : EDITOR_USABLE, EDITOR_FULL),
     'inspector.height': height * (columns[0].includes('inspector') ? 0.42 : 0.52),
     'diagram.height': height * 0.5,

@@ -3,6 +3,7 @@
 // Other scripts send `pane:open` and `pane:close` to the document, with the detail {name}, and get `pane:opened` and `pane:closed` with
 // the same detail. `passive` in it means that the user did not ask for the pane, which must then not take the focus. `temporary` opens
 // a pane only until a `pane:close` that is also temporary. `pane:layout` with {layout} arranges the panes as a lab step does.
+// The browser also takes an `address`, or the `subject` of a panel, to load.
 import { keep, kept } from '../memory.js';
 import { aimsAtDiagram, isPointerOnDiagram } from '../pointer.js';
 import { DrawingHold } from './hold.js';
@@ -11,7 +12,7 @@ import { showsQuestion } from './question.js';
 import { Separator, STEP } from './separator.js';
 import { closed, opened, openedBehind, PANES, panesOfStep, parseOpen, parseSizes, released, resized } from './state.js';
 
-const IDS = { lesson: 'lab', chart: 'chart', diagram: 'diagram', inspector: 'side', terminal: 'shell', editor: 'editor' };
+const IDS = { lesson: 'lab', chart: 'chart', diagram: 'diagram', inspector: 'side', terminal: 'shell', editor: 'editor', browser: 'browser' };
 const SIZES_KEY = 'cluster-viz.panes.sizes';
 
 const page = document.body;
@@ -35,6 +36,7 @@ if (state.open.includes(defaults.at(-1))) state = opened(state, defaults.at(-1))
 if (isDashboard && document.getElementById('tries')) state = openedBehind(state, 'inspector');
 let step = { id: stored.step }; // the lab step whose layout was applied last
 let visible = {};
+let isBrowserScripted = false; // a step or a scene has opened it, so the next one without a page closes it
 let isMaximized = false; // the terminal fills the window, except for the task and the file that it edits
 let inspectorPlace = {}; // {sparesDiagram, inspectorSide}: chosen when the inspector appears, and kept until it goes
 let questionWidth = 0; // chosen when a step opens, and kept until the window changes
@@ -162,13 +164,16 @@ export function resizeInspector(steps) {
 
 function applyLayout(content) {
   const panes = panesOfStep(content);
+  if (content.browse) open({ name: 'browser', passive: true, address: content.waits ? '' : content.browse });
+  else if (isBrowserScripted) close({ name: 'browser', passive: true });
+  isBrowserScripted = Boolean(content.browse);
   for (const name of panes.open) open({ name, passive: true });
   if (!panes.open.includes('chart')) close({ name: 'chart', passive: true });
   for (const name of panes.close) if (!isEditingFile() || name === 'diagram') close({ name, passive: true });
   open({ name: 'lesson', passive: true });
 }
 
-/** Arrange the panes for a lab step: {id, layout, hasProgram, hasManifest, hasCommand, needsHeight, favorsEditor}. The learner's changes last until another step comes. */
+/** Arrange the panes for a lab step: {id, layout, browse, hasProgram, hasManifest, hasCommand, needsHeight, favorsEditor}. The learner's changes last until another step comes. */
 export function showStep(next) {
   const isNew = next.id !== step.id;
   step = next;
@@ -194,10 +199,12 @@ function toggleMaximized() {
   open({ name: 'terminal' });
 }
 
-const CLICKS = { paneMaximize: toggleMaximized, paneToggle: togglePane, paneOpen: expand, paneCollapse: collapse, paneReset: reset };
+const browseTo = (subject) => open({ name: 'browser', subject });
+
+const CLICKS = { browseSubject: browseTo, paneMaximize: toggleMaximized, paneToggle: togglePane, paneOpen: expand, paneCollapse: collapse, paneReset: reset };
 
 document.addEventListener('click', (event) => {
-  const button = event.target.closest('[data-pane-toggle], [data-pane-open], [data-pane-collapse], [data-pane-reset], [data-pane-maximize]');
+  const button = event.target.closest('[data-pane-toggle], [data-pane-open], [data-pane-collapse], [data-pane-reset], [data-pane-maximize], [data-browse-subject]');
   for (const [attribute, name] of Object.entries(button?.dataset ?? {})) CLICKS[attribute]?.(name);
 });
 document.addEventListener('pane:open', ({ detail }) => open(detail));

@@ -3,7 +3,7 @@
 // `open` lists the panes in the order in which they were last opened. `temporary` lists those that are open only to show something,
 // such as the inspector in a lab. `sizes` maps a key such as "lesson.width" to pixels.
 
-export const PANES = ['lesson', 'chart', 'diagram', 'inspector', 'terminal', 'editor'];
+export const PANES = ['lesson', 'chart', 'diagram', 'inspector', 'terminal', 'editor', 'browser'];
 const CENTER = ['chart', 'diagram', 'terminal', 'editor'];
 
 const without = (names, name) => names.filter((each) => each !== name);

@@ -52,6 +52,7 @@ others:
      cluster export, backup]
   only for a user who can read the cluster's Secrets anyway:
     [compare, record, by-hand, by-hand-preview, by-hand-advice, cluster-check, cluster-kinds, cluster-schema,
+     browser, browser-load, browser-frame,
      "/api/clusters", "/api/clusters/{name}", "/api/clusters/{name}/status", "/api/clusters/{name}/faults",
      "/api/clusters/{name}/faults/{seq}", "/api/clusters/{name}/predictions", "/api/clusters/{name}/programmes",
      "/api/clusters/{name}/admission", "/api/clusters/{name}/why/{subject}", "/api/clusters/{name}/follow/{revision}",

@@ -35,6 +35,7 @@ TRIED_SEPARATELY = {
         "matrix",  # in tests/e2e/access/test_matrices.py
         "exercise-link",  # in tests/teaching/links/test_copying.py
         "part",  # in tests/web/dashboard/test_parts.py
+        *("browser", "browser-load", "browser-frame"),  # in tests/web/dashboard/browser/test_routes.py
         "shared",
         "shared-page",
         "feed",

@@ -9,7 +9,7 @@ from core.linux.kernel.calls.pacing import PacingCalls
 from core.linux.kernel.encoding import from_bytes, from_text, is_byte_string
 from core.linux.kernel.errors import Errno, Signal, SystemCallError
 from core.linux.kernel.limits import BYTES_PER_UNIT, OPEN_FILES_MAX, PIPE_CAPACITY, STRING_MAX
-from core.linux.kernel.load_state import NO_TIMEOUT, PROFILE
+from core.linux.kernel.load_state import NO_TIMEOUT, UNLOGGED
 from core.linux.kernel.processes import SIGNALS
 from core.linux.kernel.state import DEVICE, FILE, LOG, PIPE, OpenFile
 from core.linux.kernel.tables import FILES
@@ -265,7 +265,7 @@ class DescriptorCalls(PacingCalls):
             self._block(self._key(fd))
         self._units += len(data) // BYTES_PER_UNIT
         if file.kind == LOG:
-            if self.process.mode != PROFILE:  # a restart repeats such requests
+            if self.process.mode not in UNLOGGED:  # a restart repeats a profile, and a preview leaves no trace
                 kernel.write_log(self.task, int(file.path), data)
             self._units += data.count("\n") // 16
         elif file.kind == FILE:

@@ -15,7 +15,8 @@ from core.linux.kernel.clock import SECOND
 from core.linux.kernel.errors import Errno, SystemCallError
 from core.linux.kernel.interfaces import TCP, Certificate, Route, outcome_of
 from core.linux.kernel.limits import CONNECT_UNITS, HOST_CALL_UNITS
-from core.linux.kernel.load_state import PROFILE
+from core.linux.kernel.load_state import PREVIEW, PROFILE
+from core.linux.kernel.previews import PreviewRandom
 from core.linux.kernel.processes import CHILD, SIGNALS
 from core.linux.kernel.state import ANY_PORT, SOCKET, Connection, Listener, OpenFile
 from core.linux.kernel.task import ANY_ADDRESS, LOOPBACK
@@ -248,7 +249,7 @@ class NetworkCalls(TypedCalls):
     def report_failure(self, cause: Cause, host: str, verb: str = "", *, stop: str = "", detail: str = "") -> None:
         """Count a failure that only the client sees."""
         self.process.has_called |= self.is_typed
-        if self._next >= len(self.process.results):
+        if self._next >= len(self.process.results) and self.process.mode != PREVIEW:
             call = FailedCall(self.task.pod.name, cause, host, verb=verb, is_exec=self.task.is_exec(self.process))
             call = call._replace(node=self.task.pod.node, stop=stop, stop_detail=detail, request=self.typed_request())
             self.kernel.network.count_failure(call, self.process.weight)
@@ -320,7 +321,8 @@ class NetworkCalls(TypedCalls):
     def _route(self, protocol: str, address: str, port: int, seed: int) -> Route:
         """A profile shows what a server does when its calls succeed, so its connections look for a route that works."""
         self.work(CONNECT_UNITS)
-        route = partial(self.kernel.network.route, self.task.pod, protocol, address, port, random.Random(seed))
+        draw = PreviewRandom(seed) if self.process.mode == PREVIEW else random.Random(seed)
+        route = partial(self.kernel.network.route, self.task.pod, protocol, address, port, draw)
         if self.process.mode != PROFILE:
             return route()
         tries = (route() for _ in range(PROFILE_TRIES))

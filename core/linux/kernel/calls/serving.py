@@ -7,7 +7,7 @@ from core.linux.kernel.calls.descriptors import DescriptorCalls
 from core.linux.kernel.clock import SECOND
 from core.linux.kernel.encoding import to_text
 from core.linux.kernel.limits import CALL_DEPTH_MAX, CALLS_PER_REQUEST, DELAY_IGNORED
-from core.linux.kernel.load_state import EXACT, EXAMPLE, PROFILE, UNCOUNTED, Call, Load, Trace
+from core.linux.kernel.load_state import EXACT, EXAMPLE, PREVIEW, PROFILE, UNCOUNTED, Call, Load, Trace
 from core.linux.kernel.sockets import CONNECTION_FD
 from core.linux.kernel.state import Connection
 from core.linux.kernel.system_servers import UNQUEUED_HANDLERS
@@ -28,6 +28,11 @@ class ServingCalls(DescriptorCalls):
     def serves_kubelet(self, fd: int = CONNECTION_FD) -> bool:
         """Return whether this thread's client is a probe or a hook of its own Pod."""
         return self.once(lambda: self._is_local(fd) and self._is_of_kubelet(fd), "serves kubelet")
+
+    @property
+    def request_weight(self) -> int:
+        """How many requests a server adds to its own counters for this one."""
+        return 0 if self.process.mode == PREVIEW else self.process.weight
 
     def compute(self, cpu_seconds: float, fd: int = CONNECTION_FD) -> None:
         """Wait in the server's queue, unless this request has already done so, and then spend CPU time on it."""
@@ -198,7 +203,7 @@ class ServingCalls(DescriptorCalls):
             return False
         if client is not None and took + client.delay > client.timeout * SECOND:
             return True
-        if self.kernel.is_paused or self.process.mode == EXAMPLE:
+        if self.kernel.is_paused or self.process.mode in (EXAMPLE, PREVIEW):
             return took > SLOW
         is_probe = client is not None and self._is_local(fd) and self._is_of_kubelet(fd)
         return self.process.mode == EXACT or took > (SLOW if is_probe else DELAY_IGNORED)

@@ -152,7 +152,7 @@ def _has_begun(system: System, response: Mapping[str, Any]) -> bool:
     key = f"requests for {system.spec.application['responses'].index(response)}"
     count = published(system, key) or 0
     if count < response["after_requests"]:
-        publish(system, **{key: count + system.process.weight})
+        publish(system, **{key: count + system.request_weight})
     return bool(count >= response["after_requests"])
 
 
@@ -162,6 +162,6 @@ def _matches(pattern: str, path: str) -> bool:
 
 def _log_request(system: System, line: str, values: dict[str, str], now: float) -> None:
     if "$requests" in line:
-        publish(system, requests=(count := published(system, "requests") + system.process.weight))
+        publish(system, requests=(count := published(system, "requests") + system.request_weight))
         values |= {"requests": str(count), "uptime": f"{now - published(system, 'started'):.3f}"}
     log(system, fill(system, line, values, now), 1)

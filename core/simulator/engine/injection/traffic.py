@@ -9,13 +9,12 @@ from math import floor
 
 from core.kubernetes.client import Agenda, Informers, Reconciler
 from core.lib.kube import users
-from core.lib.kube.ingresses import INGRESSES
+from core.lib.kube.ingresses import INGRESSES, ingress_address
 from core.lib.kube.objects import Key, Obj, annotations_of, key_of
 from core.lib.kube.rates import parse_rate
 from core.linux.kernel.clock import microseconds
 from core.linux.kernel.load_state import Call, Flow
 from core.linux.kernel.scheduler import Kernel
-from core.linux.network.servers import INGRESS
 from core.linux.programs.http import Request
 from core.models import LOAD, Fault
 from core.simulator.engine.injection.user_arrival import UserArrival
@@ -101,8 +100,7 @@ class Traffic:
 
     def _ingress_call(self, ingress: Obj, path: str) -> Call:
         """The users ask for the host of the first rule, at the Ingress's address."""
-        published = ((ingress.get("status") or {}).get("loadBalancer") or {}).get("ingress") or [{}]
-        address = published[0].get("ip") or INGRESS.peer.address
+        address = ingress_address(ingress)
         rule: Obj = next(iter(ingress["spec"].get("rules") or ()), {})
         host = rule.get("host", address).replace("*", "www")
         tls = host if ingress["spec"].get("tls") else None

@@ -28,7 +28,8 @@ from core.linux.kernel.errors import Errno
 from core.linux.kernel.interfaces import NO_INTERNET, TCP, Certificate, Cost, Exchange, Forward, Reply, Route, Transit
 from core.linux.kernel.limits import EDGES_MAX, ENDPOINTS_MAX
 from core.linux.kernel.load.branches import Decisions
-from core.linux.kernel.load_state import PROFILE
+from core.linux.kernel.load_state import PREVIEW, PROFILE
+from core.linux.kernel.previews import PreviewRandom
 from core.linux.kernel.state import OUTSIDE, Connection, Process
 from core.linux.kernel.task import Pod, Task
 from core.linux.network import dns
@@ -65,6 +66,7 @@ RESOURCES = (
     *gateways.RESOURCES,
 )
 ENTRY_NODES_MAX = 8
+PREVIEW_FAILURES_MAX = 32
 LOCAL_DELAY, LINK_DELAY = 100, 400  # microseconds of a round trip on one node, and for each link between nodes
 ERRORS = {
     WalkResult.REFUSED: Errno.ECONNREFUSED,
@@ -100,6 +102,7 @@ class ClusterNetwork:
 
     The host sets `api_costs` and `api_tasks`, which return the estimates for the API server and its containers.
     It also sets `on_failure`, which receives failed calls, their number, and the start and end of their period.
+    `previews` has the connection of each open preview, with the calls that have failed since it began.
     """
 
     api_costs: Callable[[], ApiCosts]
@@ -122,6 +125,7 @@ class ClusterNetwork:
         self.now = now
         self.on_exchange = count
         self.on_failure: Callable[[FailedCall, float, float, float], None] = lambda call, calls, start, end: None
+        self.previews: dict[Connection, list[FailedCall]] = {}
         self.api_tasks: Callable[[], list[Task]] = list
         self._dns_costs: dict[tuple[str, bool], tuple[object, Cost]] = {}
         self._running: list[str] = []
@@ -225,7 +229,10 @@ class ClusterNetwork:
         if is_sent and isinstance(reply, Reply) and (call := rejected_call(origin, connection, reply)):
             node = origin.node if origin else ""
             call = call._replace(is_exec=connection.is_exec, node=node, request=connection.typed)
-            self.count_failure(call, connection.weight)
+            if connection.mode == PREVIEW:
+                self.preview_failed(connection, call)
+            else:
+                self.count_failure(call, connection.weight)
         return reply
 
     def certificate(self, connection: Connection) -> Certificate | None:
@@ -239,6 +246,12 @@ class ClusterNetwork:
     def count_failure(self, call: FailedCall, calls: float, seconds: float = 0.0) -> None:
         """Record calls that have failed in the last `seconds`."""
         self.on_failure(call, calls, self.now() - seconds, self.now())
+
+    def preview_failed(self, client: Connection, call: FailedCall) -> None:
+        """Keep a failure for its preview. Every open preview gets that of a Pod's call, which any can have caused."""
+        for connection, failures in self.previews.items():
+            if call.cause and (call.client or connection is client):
+                failures[:] = [*failures, call][-PREVIEW_FAILURES_MAX:]
 
     def version(self) -> tuple[Hashable, int]:
         """Return a value that changes when the routes of steady load may, and one that changes when names may."""
@@ -321,6 +334,8 @@ class ClusterNetwork:
         return next(iter(self.objects.find("services", services_by_address, address)), None)
 
     def _route(self, start: str, packet: Packet, draw: random.Random) -> Route:
+        if isinstance(draw, PreviewRandom):  # the cache would hide the type of its generator from the walk
+            return self._walk(start, packet, draw).route
         version = self.informers.revision, self._follows
         if isinstance(draw, Decisions):  # its runs must all make the same choices
             self._routes.discard_outdated((start, packet))
@@ -330,12 +345,13 @@ class ClusterNetwork:
         return route
 
     def _walk(self, start: str, packet: Packet, draw: random.Random) -> Walked:
-        topology = self._topology()
-        has_one_endpoint = isinstance(draw, Decisions) and self._has_affinity(topology.service_of(packet))
+        is_preview = isinstance(draw, PreviewRandom)
+        topology = ClusterTopology(self.sources, self.now(), copies_affinity=is_preview)
+        takes_no_turn = is_preview or isinstance(draw, Decisions)
+        has_one_endpoint = takes_no_turn and self._has_affinity(topology.service_of(packet))
         balancing = random.Random(f"{start} {packet}") if has_one_endpoint else draw
         walk = send(topology, packet, balancing, start=start, is_traced=False)
-        is_steady = walk.portal is not None and isinstance(draw, Decisions)
-        if walk.portal is not None and is_steady:  # in userspace mode, each endpoint's turn is equally likely
+        if walk.portal is not None and takes_no_turn:  # in userspace mode, each endpoint's turn is equally likely
             turn = draw.choice(range(len(walk.portal[0].portals[walk.portal[1]].endpoints) or 1))
             walk = send(topology, packet, draw, start=start, turn=turn, is_traced=False)
         route = _route_of(topology, walk, walk.seen or walk.aimed or packet, topology.service_of(packet))
@@ -343,7 +359,9 @@ class ClusterNetwork:
             route = impaired_traffic.with_handshake(route, combined(walk.faults), packet.protocol, draw)
             if route.error == Errno.ETIMEDOUT or not route.stop:
                 route = route._replace(stop=Stop.IMPAIRMENT, stop_detail=impairment_detail(walk.faults))
-        if walk.portal is not None and not is_steady:
+        if is_preview:
+            return Walked(route, walk.dice, None)
+        if walk.portal is not None and not takes_no_turn:
             turns, port = walk.portal[0].turns, str(walk.portal[1])
             turns[port] = turns.get(port, 0) + 1
         if walk.portal is not None or walk.is_sticky:

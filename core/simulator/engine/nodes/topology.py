@@ -5,6 +5,7 @@ so the cost of a walk does not depend on the size of the cluster.
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping
+from copy import deepcopy
 from dataclasses import dataclass, field
 from functools import partial
 
@@ -56,12 +57,16 @@ class Sources:
 
 
 class ClusterTopology(Network):
-    """The cluster's network at the time `now`. Make a new one after anything has changed."""
+    """The cluster's network at the time `now`. Make a new one after anything has changed.
 
-    def __init__(self, sources: Sources, now: float) -> None:
+    With `copies_affinity`, a packet does not change which endpoint its client stays with.
+    """
+
+    def __init__(self, sources: Sources, now: float, *, copies_affinity: bool = False) -> None:
         servers = builtin_servers(has_dns=not sources.has_dns_pods, has_ingress=INGRESS not in sources.without)
         super().__init__({}, {}, sources.is_cut, now, sources.objects, servers, sources.links)
         self.sources = sources
+        self._copies_affinity = copies_affinity
         self._nodes: dict[str, Node | None] = {}
         self._owners: dict[str, Node | None] = {}
         self._pods: dict[str, Pod | None] = {}
@@ -135,7 +140,8 @@ class ClusterTopology(Network):
         if rules is not None and rules.boot == disk.boot:
             node.tables = parse(rules.text)
         if balancing is not None and balancing.boot == disk.boot:
-            node.recent, node.turns = balancing.recent, balancing.turns
+            node.recent = deepcopy(balancing.recent) if self._copies_affinity else balancing.recent
+            node.turns = balancing.turns
         states = {port: sources.states.get(f"{kind}/{name}", State.STOPPED) for kind, port in DAEMONS.items()}
         if portals is not None and (proxy := states[DAEMONS["kube-proxy"]]) != State.STOPPED:
             node.portals = {

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 import orjson
 
 from core.kubernetes.runtime.records import Config
-from core.lib.kube.streams import STDERR, STDOUT, WINDOW, DialResult, End, Output
+from core.lib.kube.streams import STDERR, STDOUT, WINDOW, DialResult, End, Output, PreviewResult
 from core.linux.kernel import jobs, outside, streams
 from core.linux.kernel.encoding import from_bytes, to_bytes
 from core.linux.kernel.errors import Signal
@@ -172,7 +172,7 @@ class ExternalStream(SocketStream):
 class FailedDial(Stream):
     """A connection from outside the cluster that was not established."""
 
-    def __init__(self, result: DialResult) -> None:
+    def __init__(self, result: DialResult | PreviewResult) -> None:
         super().__init__("")
         self._add_output(STDERR, from_bytes(orjson.dumps(list(result))))
         self.finish(End())

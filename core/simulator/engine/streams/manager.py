@@ -14,6 +14,7 @@ from core.lib.kube.streams import (
     ExternalDial,
     Login,
     Output,
+    Preview,
     Target,
 )
 from core.linux.kernel.clock import SECOND
@@ -63,7 +64,7 @@ class Streams:
 
     def open(self, target: Target) -> Stream:
         """Open a stream. Raises ApiError."""
-        if not self._has_api_server and not isinstance(target, ExternalDial | Login | Channel):
+        if not self._has_api_server and not isinstance(target, ExternalDial | Preview | Login | Channel):
             raise Unavailable(API_SERVER_DOWN)
         self._open = [each for each in self._open if each.end is None]
         if len(self._open) >= CLUSTER_STREAMS_MAX:

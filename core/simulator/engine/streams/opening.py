@@ -28,6 +28,8 @@ from core.lib.kube.streams import (
     ExternalDial,
     Login,
     PortForward,
+    Preview,
+    PreviewResult,
     Target,
 )
 from core.lib.kube.typed_requests import TypedRequest, is_client
@@ -51,6 +53,7 @@ from core.simulator.engine.streams.kinds import (
 )
 from core.simulator.engine.streams.logins import Logins
 from core.simulator.engine.streams.page_sessions import PageAttachStream, PageExecStream
+from core.simulator.engine.streams.previews import PreviewStream
 from core.simulator.engine.streams.tunnels import Tunnels
 
 LOCALHOST = "127.0.0.1"
@@ -104,6 +107,8 @@ class Opener:
             return self._dial(target)
         if isinstance(target, ExternalDial):
             return self._dial_from_outside(target)
+        if isinstance(target, Preview):
+            return self._preview(target)
         if isinstance(target, Login):
             return self.logins.log_in(target, self.now())
         if isinstance(target, Channel):
@@ -222,6 +227,11 @@ class Opener:
         certificate = sockets.handshake(kernel, kernel.outside, socket.file)
         return ExternalStream(socket, DialResult(certificate=None if certificate is None else list(certificate)))
 
+    def _preview(self, target: Preview) -> Stream:
+        if not (address := self._destination(target)):
+            return FailedDial(PreviewResult(Errno.ECONNREFUSED))
+        return PreviewStream(self.tasks.kernel, self.network, target, address)
+
     def _reported_call(self, target: ExternalDial) -> FailedCall:
         """Return a call that has ended on the workstation. No protocol leads from there to a Pod or a cluster IP."""
         if target.failure == NO_FAILURE:
@@ -235,7 +245,7 @@ class Opener:
             return call._replace(stop=route.stop, stop_detail=route.stop_detail) if route.stop else call
         return call
 
-    def _destination(self, target: ExternalDial) -> str:
+    def _destination(self, target: ExternalDial | Preview) -> str:
         """In minikube, one machine has the node ports and the ingress controller. Its address stands for both."""
         address = target.address
         if address == LOCALHOST:

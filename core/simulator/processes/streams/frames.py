@@ -13,14 +13,14 @@ from typing import NamedTuple, Self
 import orjson
 
 from core.lib.kube.errors import ApiError
-from core.lib.kube.streams import Attach, Channel, Dial, Exec, ExternalDial, Login, PortForward, Target
+from core.lib.kube.streams import Attach, Channel, Dial, Exec, ExternalDial, Login, PortForward, Preview, Target
 
 PING_EVERY = 3.0  # wall seconds
 SILENCE_MAX = 30.0  # wall seconds without a frame, after which a side gives the stream up
 WORKER_LIST = "streams:cluster:"
 LIST_SECONDS = 60  # after which Redis drops a list that nobody reads
 HEAD = struct.Struct("!8sIIBI")
-TARGETS = {kind.__name__: kind for kind in (Attach, Channel, Dial, Exec, ExternalDial, Login, PortForward)}
+TARGETS = {kind.__name__: kind for kind in (Attach, Channel, Dial, Exec, ExternalDial, Login, PortForward, Preview)}
 WORKER_LOST = "cluster-viz: the stream ended because the cluster was stepped, reset or deleted, or its worker restarted"
 
 

@@ -48,7 +48,7 @@ from core.web.common.access.visitor import visitor_of
 from core.web.common.errors import BadRequest
 from core.web.common.forms import UNKNOWN_ACTION
 from core.web.common.origins import absolute_url
-from core.web.common.security import BOTH, HtmxHttpRequest, framed
+from core.web.common.security import POLICY, HtmxHttpRequest, framed
 from core.web.dashboard.actions import person
 from core.web.dashboard.templatetags.navigation import configures
 
@@ -179,7 +179,7 @@ def projector(request: HtmxHttpRequest, code: str) -> HttpResponse:
         "is_named": shown is not None and shown.shown == AssignmentWork.Shown.NAMED,
     }
     part = "classroom/mirror.html" if request.htmx else "classroom/projector.html"
-    return framed(render(request, part, context), BOTH)
+    return framed(render(request, part, context), POLICY)
 
 
 @require_GET

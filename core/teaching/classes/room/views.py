@@ -23,7 +23,7 @@ from core.teaching.classes.watching.staff_views import projection_context
 from core.teaching.exercise_format.model.lab import Lab
 from core.web.common.errors import BadRequest
 from core.web.common.origins import absolute_url, is_loopback
-from core.web.common.security import BOTH, HtmxHttpRequest, framed
+from core.web.common.security import POLICY, HtmxHttpRequest, framed
 
 TOO_MANY = marked("A class can have at most {most} questions. Delete one first.")
 
@@ -41,7 +41,7 @@ def room_view(request: HtmxHttpRequest, code: str) -> HttpResponse:
         "qr_code": qr_code(absolute_url(request, reverse("join-class", args=[course.code]))),
         "content": content_of(course),
     }
-    return framed(render(request, f"classroom/room/{'content' if request.htmx else 'page'}.html", context), BOTH)
+    return framed(render(request, f"classroom/room/{'content' if request.htmx else 'page'}.html", context), POLICY)
 
 
 def local_host(request: HtmxHttpRequest) -> str:

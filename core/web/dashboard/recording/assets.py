@@ -15,7 +15,7 @@ from core.web.common.static import served_bytes
 
 ENTRY, STYLES = "js/recording/page.js", "css/recording.css"
 REPLACEMENTS = "js/recording/replacements/"
-NEED_A_SERVER = ("js/export/", "js/editor/", "js/links/", "js/matrix/view.js", "js/terminal/")
+NEED_A_SERVER = ("js/browser/", "js/export/", "js/editor/", "js/links/", "js/matrix/view.js", "js/terminal/")
 UNUSED_LIBRARIES = ("codemirror", "htmx", "xterm")
 ICON_PREFIX = "icon-"  # some icons have the ID of an element of the page
 

@@ -22,7 +22,7 @@ from core.simulator.engine.history.past import Forgotten, position_at, status_th
 from core.simulator.engine.lifecycle.servers import server_of
 from core.simulator.engine.lifecycle.status import Status
 from core.web.common.found import cluster_named
-from core.web.common.security import BOTH, HtmxHttpRequest, framed
+from core.web.common.security import POLICY, HtmxHttpRequest, framed
 from core.web.dashboard.comparing import Objects, Odd, odd_objects, odd_parts
 from core.web.dashboard.templatetags.formatting import clock
 from core.web.dashboard.time_links import time_link
@@ -66,7 +66,7 @@ def compare(request: HtmxHttpRequest, one: str, other: str) -> HttpResponse:
     context = {"sides": sides, "differing": shown, "more": sum(1 for _ in found), "here": request.get_full_path()}
     context["histories"] = [f"{reverse('history-data', args=[name])}?from=0" for name in dict.fromkeys((one, other))]
     page = "differences" if request.htmx else "compare"
-    return framed(render(request, f"dashboard/{page}.html", context), BOTH)
+    return framed(render(request, f"dashboard/{page}.html", context), POLICY)
 
 
 def side(request: HttpRequest, name: str, which: str) -> Side:

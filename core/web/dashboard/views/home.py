@@ -18,7 +18,7 @@ from core.web.common.access.rights import Permission
 from core.web.common.access.visitor import Visitor, visitor_of
 from core.web.common.body_limits import APPLICATION_MAX, CLUSTER_FILE, MANIFEST, MIB
 from core.web.common.errors import BadRequest
-from core.web.common.security import BOTH, HtmxHttpRequest
+from core.web.common.security import HtmxHttpRequest
 from core.web.common.uploads import FILES_MAX
 from core.web.dashboard import gallery
 from core.web.dashboard.actions import CLUSTER_DEFAULTS, create_cluster
@@ -97,9 +97,7 @@ def page(
         "starts": gallery.all_starts(),
         "sizes": [(str(size.members), survives(size)) for size in SIZES],
     }
-    response = render(request, "dashboard/home.html", context, status=400 if problem else 200)
-    response.headers["Content-Security-Policy"] = BOTH
-    return response
+    return render(request, "dashboard/home.html", context, status=400 if problem else 200)
 
 
 def cards(request: HttpRequest) -> HttpResponse:

@@ -38,7 +38,8 @@ def inspect(request: HtmxHttpRequest, name: str, kind: str, subject: str = "") -
 
 def panel_of(request: HttpRequest, cluster: Cluster, kind: str, subject: str) -> HttpResponse:
     """The panel about one thing, also when there is none: an address typed by hand goes into the panel like all others."""
-    from core.web.dashboard.inspect.by_hand import role_offer  # on first use, like the panels
+    from core.web.dashboard.browser.entry_points import is_offered  # on first use, like the panels
+    from core.web.dashboard.inspect.by_hand import role_offer
     from core.web.dashboard.inspect.selection import select_panel
     from core.web.dashboard.inspect.stand_in import section_about
     from core.web.dashboard.parts.subjects import part_about
@@ -66,6 +67,7 @@ def panel_of(request: HttpRequest, cluster: Cluster, kind: str, subject: str) ->
     context["buttons"] = action_bar(panel)
     context |= role_offer(view, kind, subject)
     context["part"] = part_about(view, kind, subject)
+    context["browser_subject"] = f"{kind}/{subject}" if is_offered(view, f"{kind}/{subject}") else ""
     context["is_drill"] = EXPLANATIONS in view.hidden
     context["fix_offer"] = _fix_offer(view, f"{kind}/{subject}", panel)
     context["stand_in"] = section_about(view, f"{kind}/{subject}") if context["may_work"] else None

@@ -1,6 +1,6 @@
 // The measurements of geometry.py, which runs them in the page.
 
-const PANES = '.top, #lab, #caption, #chart, #diagram, #side, #shell, #editor, #pane-bar, #word';
+const PANES = '.top, #lab, #caption, #chart, #diagram, #side, #shell, #editor, #browser, #pane-bar, #word';
 const UNCHECKED = '.xterm, .cm-editor, textarea, select, script, style, noscript, title, desc, defs, mask';
 const TOLERANCE = 1.5; // pixels
 

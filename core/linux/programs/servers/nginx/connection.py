@@ -184,7 +184,7 @@ def _finish(context: Context, response: Response) -> None:
         web.send(system, request, replace(response, headers=headers, reason=reason))
     # Counting a probe would change the server's state, so that an idle Pod could never rest.
     if "stub_status" in context.config.all and not web.is_probe(request):
-        publish(system, requests=(published(system, "requests") or 0) + system.process.weight)
+        publish(system, requests=(published(system, "requests") or 0) + system.request_weight)
     for path, *options in [each.args for each in block.inherited("access_log")] or [[ACCESS_LOG]]:
         condition = next((context.expand(each[3:]) for each in options if each.startswith("if=")), "1")
         if path != "off" and condition not in ("", "0"):

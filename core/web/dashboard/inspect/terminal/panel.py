@@ -6,6 +6,7 @@ from core.analysis.readmodel.secrecy import CAUSE_HIDDEN
 from core.analysis.why.formatting import ago
 from core.lib.language import marked, tr
 from core.web.dashboard.inspect.explaining import with_chain
+from core.web.dashboard.inspect.failed_loads import failed_load
 from core.web.dashboard.inspect.panel import Panel, well
 
 WHAT = marked(
@@ -32,7 +33,9 @@ def terminal(view: ClusterView, subject: str) -> Panel:
 
 
 def typed_call(view: ClusterView, subject: str) -> Panel:
-    """Explain the last call that a user typed. `subject` is empty."""
+    """Explain the last call that a user typed. A `subject` describes a load of the Browser pane instead."""
+    if subject:
+        return failed_load(view, subject)
     if (failure := last_failure(view)) is None:
         text = tr(CAUSE_HIDDEN) if view.hidden else tr("There is no failed call to explain.")
         return Panel(tr("Terminal"), tr("Your last call"), "net", well(text))

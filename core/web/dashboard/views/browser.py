@@ -1,0 +1,71 @@
+"""The routes of the Browser pane. Only `load` sends a simulated request, and it needs the CSRF token."""
+
+import secrets
+from functools import partial
+
+from django.core import signing
+from django.http import HttpRequest, HttpResponse, HttpResponseBadRequest
+from django.shortcuts import render
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_GET, require_POST
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.lib.kube.errors import ApiError
+from core.lib.kube.page_addresses import parse_address
+from core.lib.language import language, tr
+from core.web.common.found import cluster_named
+from core.web.common.security import SANDBOX, framed
+
+OFFERED_MAX = 50
+WAIT_SECONDS, PAUSED_WAIT_SECONDS = 10.0, 1.0  # of wall time, for one response
+PLAIN = "text/plain; charset=utf-8"
+
+
+@require_GET
+@never_cache
+def pane(request: HttpRequest, name: str) -> HttpResponse:
+    """Return the pane's controls, with the addresses that it offers."""
+    from core.web.dashboard.browser.entry_points import LABELS, entry_points  # on first use, like the panels
+
+    cluster = cluster_named(name)
+    entries = entry_points(ClusterView.of(cluster).objects)
+    if subject := request.GET.get("subject"):
+        entries.sort(key=lambda entry: entry.subject != subject)
+    offers = [(entry, tr(LABELS[entry.kind], name=entry.key.name)) for entry in entries[:OFFERED_MAX]]
+    return render(request, "dashboard/browser/pane.html", {"cluster": cluster, "offers": offers})
+
+
+@require_POST
+def load(request: HttpRequest, name: str) -> HttpResponse:
+    """Load the field `address` once, and return what the pane shows. A refusal is plain text."""
+    from core.web.dashboard.browser import loading, results, transport  # on first use, like the panels
+
+    cluster = cluster_named(name)
+    if (address := parse_address(request.POST.get("address", ""))) is None:
+        return HttpResponseBadRequest(tr("Enter an HTTP or HTTPS address, such as shop.example.com/cart."), PLAIN)
+    view = ClusterView.of(cluster)
+    is_paused = view.status["clock"]["paused"]
+    send = partial(transport.through_worker, cluster.pk, PAUSED_WAIT_SECONDS if is_paused else WAIT_SECONDS)
+    try:
+        loaded = loading.load_page(address, view.objects, send, seed=secrets.randbits(48), language=language())
+    except ApiError as error:
+        return HttpResponse(error.message, PLAIN, error.code)
+    result = results.result_of(view, loaded, is_paused=is_paused)
+    document = result.document and signing.dumps(result.document.html, salt=_salt(name), compress=True)
+    context = {"cluster": cluster, "result": result, "document": document, "time": view.now}
+    return render(request, "dashboard/browser/result.html", context)
+
+
+@require_POST
+@never_cache
+def frame(request: HttpRequest, name: str) -> HttpResponse:
+    """Return the field `document`, which `load` has signed, as a sandboxed page."""
+    try:
+        html = signing.loads(request.POST.get("document", ""), salt=_salt(name))
+    except signing.BadSignature:
+        return framed(HttpResponseBadRequest(tr("Load the page again."), PLAIN), SANDBOX)
+    return framed(HttpResponse(html), SANDBOX)
+
+
+def _salt(name: str) -> str:
+    return f"browser-frame/{name}"
