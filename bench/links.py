@@ -43,14 +43,15 @@ def main() -> None:
 def _copy_seconds(name: str) -> float:
     from django.test import Client
 
-    before = _all_cpu_seconds()
+    before = all_cpu_seconds()
     response = Client(headers={"host": "localhost"}).get(f"/clusters/{name}/link")
     assert b"link-address" in response.content, response.content
     time.sleep(REAP_SECONDS)
-    return _all_cpu_seconds() - before
+    return all_cpu_seconds() - before
 
 
-def _all_cpu_seconds() -> float:
+def all_cpu_seconds() -> float:
+    """Return the CPU time of this process and its children."""
     children = Path("/proc/thread-self/children").read_text().split()
     return time.process_time() + sum(cpu_seconds(int(pid)) for pid in children)
 

@@ -13,7 +13,7 @@ from core.lib.kube import gateways, ingresses
 from core.lib.kube.hostpaths import LOCAL_PATH
 from core.lib.kube.objects import Obj
 from core.lib.kube.storage import WAITS_FOR_CONSUMER
-from core.lib.kube.wellknown import IS_DEFAULT_CLASS
+from core.lib.kube.wellknown import IS_DEFAULT_CLASS, NAMESPACE_NAME
 from core.lib.language import noted
 from core.teaching.applications.secret_values import new_certificate
 from core.terminal.kubectl.cli.kustomize.items import maps_at
@@ -26,6 +26,7 @@ CERTIFICATES_MAX = 50
 
 GATEWAY_API = noted("The Gateway API is installed.")
 SERVED = noted("The simulated controller serves {kind} {name}. It ignores the annotations of other controllers.")
+LABELED = noted("The simulator assumes that the ingress controller's namespace {name} has these labels: {verbatim}")
 NEW_GATEWAY = noted("Gateway {name} is not in the input. The simulator creates it with an HTTP listener.")
 NEW_CERTIFICATE = noted("Secret {name} is not in the input. The simulator creates it with a self-signed certificate.")
 
@@ -79,6 +80,20 @@ def _convert_wildcards(ingress: Document) -> None:
     for route in maps_at(ingress.obj, "spec.rules.http.paths"):
         if route.get("pathType") == "ImplementationSpecific" and str(route.get("path")).endswith("/*"):
             route.update(path=route["path"].removesuffix("*"), pathType="Prefix")
+
+
+def label_controller_namespace(plan: Plan) -> None:
+    """Give the ingress controller's namespace the labels by which NetworkPolicies admit it, such as `name`."""
+    name = ingresses.PROXY_NAME
+    if not plan.of_kind("Ingress") or plan.find("Namespace", name):
+        return
+    for policy in plan.of_kind("NetworkPolicy"):
+        for labels in maps_at(policy.obj, "spec.ingress.from.namespaceSelector.matchLabels"):
+            if name in labels.values() and NAMESPACE_NAME not in labels:
+                text = ", ".join(f"{key}={value}" for key, value in labels.items())
+                cause = plan.assume(policy, "spec.ingress", LABELED, name=name, verbatim=text)
+                plan.add(cause, "v1", "Namespace", {"name": name, "labels": dict(labels)})
+                return
 
 
 def serve_gateways(plan: Plan) -> list[Assumption]:

@@ -10,12 +10,14 @@ from core.analysis.references.hosts import host_references, settings_of
 from core.analysis.references.inputs import Inputs, PodSource, template_of
 from core.analysis.references.stores import store_of
 from core.analysis.resilience.baseline.entry_points import AUXILIARY
+from core.analysis.resilience.baseline.stand_ins import MILLIS_PER_REQUEST
 from core.lib.kube.gateways import HTTP_ROUTES
 from core.lib.kube.gateways.references import target_of
 from core.lib.kube.gateways.specs import ROUTE, spec_field
 from core.lib.kube.grouping import group_by
 from core.lib.kube.ingresses import INGRESSES, REWRITE_TARGET, service_backends
 from core.lib.kube.objects import Key, Obj, annotations_of, controller_of, key_of, labels_of
+from core.lib.kube.quantities import milli
 from core.lib.kube.services import has_virtual_ip, selects_labels
 from core.lib.kube.users import GROUP, GROUPS_MAX, users_of
 from core.linux.network.objects import POLICIES
@@ -41,8 +43,17 @@ class EntryPoint:
 def annotations_for(view: ClusterView, namespaces: set[str]) -> dict[EntryPoint, str]:
     """Return the value of the users' annotation for each entry point that has none."""
     entries = list(Application(view, namespaces).entry_points())
-    rate = max(1, min(RATE, TOTAL_RATE // (sum(len(each.paths) for each in entries) or 1)))
+    paths = sum(len(each.paths) for each in entries)
+    rate = max(1, min(RATE, _total_rate(view, namespaces) // max(paths, 1)))
     return {entry: "; ".join(f"{rate} {path}" for path in entry.paths) for entry in entries}
+
+
+def _total_rate(view: ClusterView, namespaces: set[str]) -> int:
+    """Return a rate that the container with the lowest CPU limit could serve alone, with room to spare."""
+    pods = (pod for namespace in namespaces for pod in view.objects.all("pods", namespace))
+    limits = (each.get("resources", {}).get("limits", {}) for pod in pods for each in pod["spec"]["containers"])
+    rates = (int(milli(each["cpu"]) / MILLIS_PER_REQUEST) for each in limits if milli(each.get("cpu", 0)))
+    return min([TOTAL_RATE, *rates])
 
 
 class Application:

@@ -46,6 +46,7 @@ def plan_import(manifests: Manifests, now: float) -> ImportPlan:
     plan.documents += [*of_gateways, *add_ons.local_default_class(plan.documents)]
     add_on_notes = [*add_ons.serve_ingresses(plan), *add_ons.serve_gateways(plan)]
     add_ons.add_certificates(plan, now)
+    add_ons.label_controller_namespace(plan)
     nodes = supply(plan, _options_for(plan))
     _add_images(plan, manifests)
     notes = [each.note(NOT_SIMULATED.format(object=each.title)) for each in not_simulated]

@@ -11,7 +11,7 @@ from core.analysis.resilience.baseline.plan import Plan
 from core.analysis.resilience.manifests import Document, Manifests
 from core.analysis.resilience.manifests.model import MESSAGE_MAX
 from core.analysis.resilience.results import Assumption
-from core.lib.kube.objects import Obj
+from core.lib.kube.objects import Obj, labels_of
 from core.lib.language import noted
 from core.teaching.applications.notes import CONFIGMAP, NAMESPACE, Kind, Target
 
@@ -60,15 +60,20 @@ def _assumptions(view: ClusterView, planned: ImportPlan) -> Iterator[dict[str, A
     """Those about stand-ins, users and nodes are not stored, because the cluster's other objects say them."""
     plan = planned.plan
     supplied = {cause.text: document for cause, document in plan.supplied}
-    namespaces = sorted(document.name for document in supplied.values() if document.kind == "Namespace")
+    namespaces = sorted(document.name for document in supplied.values() if _is_plain_namespace(document))
     if namespaces:
         yield _entry(Assumption(NEW_NAMESPACES.format(verbatim=", ".join(namespaces)))) | {"kind": Kind.ADAPTED}
     for cause, document in plan.supplied:
-        if document.kind != "Namespace" and (found := _stored(view, document)):
+        if not _is_plain_namespace(document) and (found := _stored(view, document)):
             target, obj = found
             yield _entry(cause) | {"kind": Kind.SUPPLIED, "target": target, "digest": content_digest(obj)}
     yield from (_entry(note) | {"kind": Kind.ADD_ON} for note in planned.add_ons)
     yield from (_entry(note) | {"kind": Kind.ADAPTED} for note in plan.assumptions if note.text not in supplied)
+
+
+def _is_plain_namespace(document: Document) -> bool:
+    """These share one sentence, because nothing about them can be wrong."""
+    return document.kind == "Namespace" and not labels_of(document.obj)
 
 
 def _stored(view: ClusterView, document: Document) -> tuple[Target, Obj] | None:

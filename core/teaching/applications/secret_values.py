@@ -6,7 +6,7 @@ certificates stay usable, and a Secret that the API server would reject stays in
 
 import re
 from base64 import b64decode, b64encode
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from typing import Any
@@ -112,7 +112,7 @@ def without_secret_values(manifests: Manifests, now: float) -> Manifests:
             kept.append(_secret(document, obj, now))
             notes += _lost_files(document, placeholders)
         else:
-            kept.append(replace(document, obj=obj))
+            kept.append(replace(document, obj=obj, position=_only_with(set(_words_in(obj)), document.position)))
     if count := sum(map(_is_secret, kept)):
         text = noted_n(
             "The values of {count} Secret are replaced with placeholders.",
@@ -124,7 +124,7 @@ def without_secret_values(manifests: Manifests, now: float) -> Manifests:
     skipped += [each.note(CHAOS.format(object=each.title)) for each in manifests.chaos]
 
     def replaced(messages: Iterable[Assumption]) -> tuple[Assumption, ...]:
-        return tuple(replace(each, text=placeholders.text(each.text)) for each in messages)
+        return tuple(replace(each, text=placeholders.text(each.text)) for each in dict.fromkeys(messages))
 
     return Manifests(
         documents=tuple(kept),
@@ -155,6 +155,25 @@ def _without_last_applied(document: Document) -> Document:
         return document
     others = {name: value for name, value in annotations.items() if name != LAST_APPLIED}
     return replace(document, obj=document.obj | {"metadata": metadata | {"annotations": others}})
+
+
+def _words_in(value: Any) -> Iterator[str]:
+    """Yield the keys and the scalars of an object."""
+    if isinstance(value, dict | list):
+        for part in [*value, *value.values()] if isinstance(value, dict) else value:
+            yield from _words_in(part)
+    else:
+        yield str(value)
+
+
+def _only_with(words: set[str], position: Position) -> Position:
+    """A position has the original text of each key and value. Keep only those that the object still has."""
+    return Position(
+        position.line,
+        position.text if position.text in words else "",
+        {name: _only_with(words, each) for name, each in position.fields.items() if name in words},
+        [_only_with(words, each) for each in position.items],
+    )
 
 
 def _placeholders_for(documents: Sequence[Document]) -> Placeholders:

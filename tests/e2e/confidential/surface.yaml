@@ -44,6 +44,7 @@ filter:
   - core.kubernetes.apiserver.processing.secret_attempts
   - core.migrations
   - core.models.secret_attempts
+  - core.teaching.applications.secret_values
   - core.terminal.kubectl.cli.secret_attempts
 
 others:
