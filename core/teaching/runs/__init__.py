@@ -2,6 +2,7 @@
 
     lab_run, records, record_store  a student's actions, and how they are stored
     teacher_undo                    undoing an instructor's actions in the copy that a check judges
+    stand_ins                       refusing a pass that may rest on the learner's own stand-ins
     result                          how the runs of a kind of exercise count
     setup_runner                    runs the set-up of a step
     step_position                   whether the cluster is past a visited step, or back before it

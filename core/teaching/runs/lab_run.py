@@ -37,7 +37,7 @@ from core.teaching.exercise_format.steps.order import Arrange
 from core.teaching.expressions.cel_context import CelContext, Mark, mark
 from core.teaching.expressions.compiling import BadExpression
 from core.teaching.expressions.inputs import CommandInput, Inputs
-from core.teaching.runs import setup_runner, task_start
+from core.teaching.runs import setup_runner, stand_ins, task_start
 from core.teaching.runs.first_try import was_correct
 from core.teaching.runs.policy import CLOSED, Policy, policy_of_cluster
 from core.teaching.runs.record_store import is_blocked, store_changes, store_restore, with_work
@@ -188,6 +188,9 @@ class LabSession:
             self.inputs.is_volatile = True
             return NO_VERDICT
         if verdict.standing == StepStatus.PASSED and record.passed is None:
+            if isinstance(self.step, ActStep) and stand_ins.has_own_stand_ins(self.lab, self.cluster_view):
+                self.inputs.is_volatile = True  # no goal reads that ConfigMap
+                return stand_ins.REFUSAL
             is_measured = self.step is self.lab.experiment and record.answered > 0
             earned = record.answered if is_measured else WallClock().wall()
             if self.policy.is_closed(earned):

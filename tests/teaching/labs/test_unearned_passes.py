@@ -6,6 +6,7 @@ from core.teaching.authoring.solutions.proofs import prove
 from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.expressions.compiling import Expression
 from core.teaching.parsing.problems import BadLab
+from core.teaching.runs.stand_ins import REFUSAL
 from tests.support.teaching.classroom.graded_labs import begun, goals, play
 from tests.support.teaching.labs import words
 from tests.support.teaching.labs.catalog import CATALOGUE
@@ -64,3 +65,14 @@ def test_a_worker_needs_kubeadm_upgrade_node(tmp_path):
     (folder / "solution.txt").write_text(solution.replace("| kubeadm upgrade node\n", ""))
     first = next((note.text for note in prove(folder) if note.is_problem), "")
     assert "kubelet’s configuration" in first
+
+
+def test_the_learners_own_stand_ins_keep_a_task_open():
+    desk = begun(2, "open One is left", "kill A-FOLLOWER", "kill A-FOLLOWER")
+    words.typed(desk, ["create", "configmap", "two"], "")
+    play(desk, "run 20s", "next", "restart A-DEAD-MEMBER", "run 10s")
+    play(desk, "kubectl -n kube-public create configmap images.stand-ins --from-literal=images=shop:dev")
+    play(desk, "kubectl delete configmap two", "kubectl create configmap two")
+    assert desk.at.judge() == REFUSAL
+    play(desk, "kubectl -n kube-public delete configmap images.stand-ins")
+    assert goals(desk) == ([True, True], False)
