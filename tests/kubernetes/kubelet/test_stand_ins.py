@@ -10,10 +10,12 @@ import yaml
 from core.analysis.references.stand_ins import infer
 from core.lib.kube.pods import container_statuses, is_ready
 from core.lib.kube.stand_ins import CONFIGMAP, Call, StandIn, configmaps_of, entry_for
+from core.teaching.drills.saving.capture import capture
 from core.teaching.drills.tampering.protection import overrides_in
 from core.teaching.exercise_format.model.lab import Beginning
 from core.teaching.scripts.virtual_cluster import VirtualCluster
 from tests.support.kubernetes.own_application import database, deployment, manifest, service
+from tests.support.teaching.links import link_of, opened
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -143,3 +145,14 @@ def test_assumed_images_start_without_a_back_off_and_fail_a_drills_check():
         assert sum(each.is_violation for each in overrides_in(cluster, objects)) == len(names)
         cluster.run(10)
         assert status_of(cluster, "local")["state"]["waiting"]["reason"] in ("ErrImagePull", "ImagePullBackOff")
+
+
+def test_a_link_and_a_saved_drill_keep_the_settings():
+    objects = [deployment("api", "shop-api:dev", 80, {"DB_HOST": "db"}), service("api", 80), *database()]
+    [settings] = configmaps_of(*infer(objects))
+    with running(*objects, settings) as cluster:
+        link, state = link_of(cluster), cluster.state()
+    assert [obj["data"] for obj in capture(state).objects if obj["kind"] == "ConfigMap"] == [settings["data"]]
+    with opened(link) as copy:
+        kubectl(copy, "scale deploy/db --replicas=0", 20)
+        assert "call to tcp://db:5432 failed" in get(copy, "api")

@@ -4,7 +4,7 @@ import pytest
 from django.test import Client
 
 from core.lib.kube.pods import is_ready
-from core.lib.kube.stand_ins import CONFIGMAP, NAMESPACE, Call, Evidence, StandIn, stand_ins_in
+from core.lib.kube.stand_ins import CONFIGMAP, NAMESPACE, Call, Evidence, StandIn, configmaps_of, key_for, stand_ins_in
 from core.lib.kube.users import USERS
 from core.models import LabRun
 from core.web.dashboard.inspect.stand_in import section_about
@@ -87,3 +87,20 @@ def test_a_lab_offers_no_stand_in(world):
     world.cluster.refresh_from_db()
     assert section_about(view_of(world), PANEL) is None
     assert post(world, verb="infer").status_code == 409
+
+
+def test_the_panel_explains_each_inferred_call_and_an_invalid_entry(world):
+    calls = tuple(Call(f"tcp://db:{port}", evidence, "x") for port, evidence in enumerate(Evidence, 1))
+    play(world, *configmaps_of({API: {"app": StandIn(calls=calls)}}, ()))
+    [form] = section_about(view_of(world), PANEL).forms
+    assert [reason for _, reason in form.reasons] == [
+        "The variable x names it.",
+        "The container's arguments name it.",
+        "The file x names it.",
+        "Assumed, because the init container x waits for it.",
+        "Assumed, because both get variables from x.",
+        "Assumed, because the NetworkPolicy x allows it.",
+        "Assumed, because nothing else calls this Service.",
+    ]
+    play(world, f"""-n {NAMESPACE} patch configmap {CONFIGMAP} -p '{{"data": {{"{key_for(API)}": "["}}}}'""")
+    assert "The stored settings are invalid" in get(world, f"inspect/{PANEL}").text
