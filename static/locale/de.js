@@ -114,6 +114,10 @@ globalThis.catalogue = { code: 'de', form: (n) => Number((n != 1)), messages: {
 "{count} Pods"
 ],
 "and {count} more": "und {count} weitere",
+"{count} request": [
+"{count} Anfrage",
+"{count} Anfragen"
+],
 "no node": "kein Node",
 "cordoned": "gesperrt",
 "of a volume\u0004leaving {node}": "verlässt {node}",
