@@ -61,6 +61,7 @@ def analyze(
         extra_rows=tuple(table.extra_rows),
         assumptions=(*baseline.assumptions, *stores, *(general if table.rows else ())),
         untested=baseline.untested,
+        problems=baseline.problems,
         start_incident=baseline.start_incident,
         start_fix=start_fix_of(manifests, baseline, options),
         has_calculated_failures=any(each.application.assumed or each.measured.lost_majority for each in table.results),

@@ -42,6 +42,8 @@ def headline(report: Report) -> str:
     """Return the number of findings. A stored report of baseline 1 has only a score."""
     if report.start_incident:
         return tr("The application does not start")
+    if report.problems:
+        return trn("{count} problem in the manifests", "{count} problems in the manifests", len(report.problems))
     if groups := avoidable(report):
         count = sum(map(len, groups.values()))
         workloads = trn("{count} workload", "{count} workloads", len(groups))
@@ -67,7 +69,7 @@ def score(report: Report) -> str:
 
 
 def _subject(report: Report) -> str:
-    if report.untested:
+    if report.untested or report.problems:
         return tr("The tested part")
     if len(report.services) == 1:
         return "Service " + report.services[0].removeprefix("default/")
@@ -155,7 +157,8 @@ def _doubt(finding: Finding, report: Report, other: Report) -> str:
     judged = {row.fault: row.is_judged for row in (*other.rows, *other.extra_rows)}
     if not any(judged.get(key, judged.get(key.partition("-")[2])) for key in finding.faults):
         return tr("Only one of the runs judged its fault.")
-    untested = {each.text for each in other.untested} - {each.text for each in report.untested}
+    untested = {each.text for each in (*other.untested, *other.problems)}
+    untested -= {each.text for each in (*report.untested, *report.problems)}
     if untested or other.options.services not in ((), report.options.services):
         return tr("The other run may not have tested its workload.")
     return ""

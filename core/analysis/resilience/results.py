@@ -240,8 +240,9 @@ class Objective:
         return rows + [row for row in report.extra_rows if row.lost_data]
 
     def is_met(self, report: Report) -> bool:
-        """Return whether the report has a judged row and no untested workload, and no row misses the objective."""
-        return any(row.is_judged for row in report.rows) and not report.untested and not self.missed(report)
+        """Return whether the report has a judged row and no row misses the objective. Nothing may be untested or wrong."""
+        is_complete = any(row.is_judged for row in report.rows) and not (report.untested or report.problems)
+        return is_complete and not self.missed(report)
 
     def _is_missed_by(self, row: Row, rate: int) -> bool:
         limits = self.faults.get(row.fault, self)
@@ -305,6 +306,7 @@ class Report:
     extra_rows: tuple[Row, ...] = ()  # the worst placement and the drain of all nodes; they have no limits
     start_fix: StartFix | None = None
     has_calculated_failures: bool = False  # of assumed calls or lost majorities, which a replay does not show
+    problems: tuple[Assumption, ...] = ()  # invalid objects and other mistakes; a report with one never passes
 
     def to_json(self) -> dict[str, Any]:
         """Return the report as a value that can be written as JSON."""

@@ -81,7 +81,7 @@ class Table:
 
     def run(self, extra: Collection[str] = ()) -> Generator[Progress | Row]:
         """Run the selected faults and the extra ones with these keys. Extra rows are not yielded."""
-        if self.baseline.start_incident:
+        if self.baseline.start_incident or not self.baseline.workloads:
             return
         known = (*FAULTS, *chaos_mesh.faults_of(self.baseline.chaos))
         faults = [fault for fault in known if not self.options.faults or fault.key in self.options.faults]

@@ -52,7 +52,7 @@ class Command(BaseCommand):
             stream = self.stderr if given["json"] else self.stdout
             result = text.objective_result(objective, report)
             stream.write("\n".join(map(escaped, result)))
-        if report.start_incident or (objective and not objective.is_met(report)):
+        if report.start_incident or report.problems or (objective and not objective.is_met(report)):
             raise SystemExit(MISSED)
 
     def run_and_write(self, given: dict[str, Any]) -> Report:

@@ -107,6 +107,7 @@ def context_of(later: Column, earlier: Column | None = None) -> dict[str, Any]:
         "results": results,
         "worst": max(own, key=Result.severity, default=None),
         "assumptions": [(presentation.location(each), each.text) for each in report.assumptions],
+        "problems": [(presentation.location(each), each.text) for each in report.problems],
         "untested": [(presentation.location(each), each.text) for each in report.untested],
     }
     if later.is_complete:

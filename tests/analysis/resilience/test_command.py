@@ -64,6 +64,7 @@ def run(tmp_path, monkeypatch):
         ("--max-outage 60", {"rows": (NODE, SPIKE)}, 1),
         ("--max-outage node=60", {"rows": (NODE, SPIKE)}, 0),
         ("--max-outage 60", {"rows": (DRAIN,), "untested": (Assumption("Kafka"),)}, 1),
+        ("", {"rows": (DRAIN,), "problems": (Assumption("Service b is invalid"),)}, 1),
         ("", {"start_incident": Incident("web crashes")}, 1),
     ],
 )

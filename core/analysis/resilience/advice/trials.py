@@ -102,7 +102,8 @@ def _copy_with(
         return None
     scopes = {(each.nodes, frozenset(each.services), frozenset(each.workloads)) for each in (copy, baseline)}
     has_same_load = copy.rates.items() <= baseline.rates.items()  # a live copy keeps the users that it has
-    return copy if len(scopes) == 1 and has_same_load and not copy.start_incident else None
+    is_sound = not copy.start_incident and len(copy.problems) <= len(baseline.problems)
+    return copy if len(scopes) == 1 and has_same_load and is_sound else None
 
 
 @dataclass(frozen=True, slots=True)

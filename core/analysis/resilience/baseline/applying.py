@@ -13,7 +13,7 @@ from core.lib.kube.requests import PatchType, Request
 from core.lib.language import noted
 from core.simulator.jobs.runner import Runner
 from core.terminal.kubectl.cli.kustomize.building import order
-from core.terminal.kubectl.cli.kustomize.items import Item
+from core.terminal.kubectl.cli.kustomize.items import Item, maps_at
 from core.terminal.kubectl.manifest import documents
 from core.terminal.kubectl.manifest.errors import line_errors
 
@@ -24,16 +24,26 @@ BAD_SECRET = noted(
 
 
 def apply_all(runner: Runner, objects: Iterable[Document]) -> None:
-    """Create or patch each object. Workloads come last, when their namespaces have ServiceAccounts. Raises BadInput."""
-    ordered = sorted(objects, key=lambda each: order(Item({**each.obj, "metadata": {"name": ""}})))
-    problems: list[Assumption] = []
+    """Create or patch each object. Raises BadInput."""
+    if problems := [problem for _, errors in apply_valid(runner, objects) for problem in errors]:
+        raise BadInput(problems)
+
+
+def apply_valid(runner: Runner, objects: Iterable[Document]) -> list[tuple[Document, list[Assumption]]]:
+    """Create or patch each object, and return those that the API server rejects, with its errors.
+
+    Workloads come last, when their namespaces have ServiceAccounts. A Service that names a node port comes before one
+    that could be given that port.
+    """
+    by_port = sorted(objects, key=lambda each: not any("nodePort" in port for port in maps_at(each.obj, "spec.ports")))
+    ordered = sorted(by_port, key=lambda each: order(Item({**each.obj, "metadata": {"name": ""}})))
+    rejected = []
     for are_workloads in (False, True):
         for document in ordered:
-            if (document.kind in (*RESOURCES, "Job")) == are_workloads:
-                problems += _apply(runner, document)
-        if problems:
-            raise BadInput(problems)
+            if (document.kind in (*RESOURCES, "Job")) == are_workloads and (errors := _apply(runner, document)):
+                rejected.append((document, errors))
         runner.run(1)
+    return rejected
 
 
 def _apply(runner: Runner, document: Document) -> list[Assumption]:

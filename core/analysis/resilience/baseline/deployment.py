@@ -3,17 +3,17 @@
 from dataclasses import replace
 
 from core.analysis.resilience.baseline import replicas
-from core.analysis.resilience.baseline.applying import apply_all, request_for, stored
+from core.analysis.resilience.baseline.applying import apply_valid, request_for, stored
 from core.analysis.resilience.baseline.images import description_of
 from core.analysis.resilience.baseline.model import Baseline
 from core.analysis.resilience.baseline.nodes import Nodes
 from core.analysis.resilience.baseline.plan import Plan
 from core.analysis.resilience.baseline.settling import redacting, require_workloads, settle
-from core.analysis.resilience.baseline.stand_ins import declare_target_ports, lift_cpu_limits, simplify_sentinel_probes
+from core.analysis.resilience.baseline.stand_ins import lift_cpu_limits, set_up_stand_ins, simplify_sentinel_probes
 from core.analysis.resilience.baseline.startup import Startup
 from core.analysis.resilience.baseline.supplying import selected_plan, supply
 from core.analysis.resilience.faults.chaos_mesh import warnings_of
-from core.analysis.resilience.manifests.model import BadInput, Manifests, bad_input
+from core.analysis.resilience.manifests.model import Document, Manifests, bad_input
 from core.analysis.resilience.masks import Redactor
 from core.analysis.resilience.results import Assumption, Options
 from core.kubernetes.runtime.descriptions.configmaps import LAB, shared_configmaps
@@ -26,6 +26,7 @@ from core.simulator.jobs.runner import Runner, copy_name
 START = 1_767_225_600.0  # 2026-01-01T00:00:00Z; a fixed time makes reports repeatable
 
 UNUSED = noted("The description image.{name}.toml has no effect: no image outside the catalog has that name.")
+SKIPPED = noted("These files and folders have nothing to deploy, and are skipped: {verbatim}.")
 
 
 def deploy(manifests: Manifests, options: Options) -> Baseline:
@@ -36,7 +37,7 @@ def deploy(manifests: Manifests, options: Options) -> Baseline:
         runner = _create_cluster(manifests, options)
         try:
             nodes.start(runner)
-            _install(runner, plan, options)
+            _install(runner, plan, manifests, options)
             baseline = settle(Startup(runner, plan, nodes), options, redact)
             unused = _unused_descriptions(runner, plan, manifests)
         finally:
@@ -44,6 +45,7 @@ def deploy(manifests: Manifests, options: Options) -> Baseline:
     assumptions = (
         *baseline.assumptions,
         *unused,
+        *_skipped_files(manifests),
         *redact.notes(warnings_of(manifests.chaos)),
         *nodes.assumptions(options),
     )
@@ -53,8 +55,6 @@ def deploy(manifests: Manifests, options: Options) -> Baseline:
 def plan_for(manifests: Manifests, options: Options) -> tuple[Plan, Nodes]:
     """Return the objects and nodes to create. This needs no cluster. Raises BadInput."""
     plan = selected_plan(manifests)
-    if plan.invalid:
-        raise BadInput(plan.invalid)
     require_workloads(plan)
     replicas.set_replicas(plan)
     return plan, supply(plan, options)
@@ -77,17 +77,27 @@ def _create_cluster(manifests: Manifests, options: Options) -> Runner:
     return Runner(cluster, START)
 
 
-def _install(runner: Runner, plan: Plan, options: Options) -> None:
+def _install(runner: Runner, plan: Plan, manifests: Manifests, options: Options) -> None:
     for document in plan.of_kind("StorageClass", "IngressClass", "CSIDriver"):  # their fields are immutable
         if stored(runner, document):
             runner.execute(request_for("delete", document))
     first = ("Namespace", "ConfigMap")  # a ConfigMap can describe an image
-    apply_all(runner, plan.of_kind(*first))
-    declare_target_ports(runner, plan)
+    stand_ins = set_up_stand_ins(plan, list(shared_configmaps(LAB, manifests.images)))
+    _apply(runner, plan, [*stand_ins, *plan.of_kind(*first)])
     simplify_sentinel_probes(plan)
     lift_cpu_limits(runner, plan, options.rate)
-    apply_all(runner, [each for each in plan.documents if each.kind not in first])
+    _apply(runner, plan, [each for each in plan.documents if each.kind not in first])
     replicas.limit_autoscalers(runner, plan)
+
+
+def _apply(runner: Runner, plan: Plan, documents: list[Document]) -> None:
+    for document, errors in apply_valid(runner, documents):
+        plan.reject(document, errors)
+
+
+def _skipped_files(manifests: Manifests) -> list[Assumption]:
+    names = ", ".join(each.file or "…" for each in manifests.skipped)
+    return [Assumption(SKIPPED.format(verbatim=names))] if names else []
 
 
 def _unused_descriptions(runner: Runner, plan: Plan, manifests: Manifests) -> list[Assumption]:

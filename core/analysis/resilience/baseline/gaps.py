@@ -6,15 +6,20 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import NamedTuple
 
-from core.analysis.resilience.baseline.images import REGISTRY, description_of, image_in, may_be_pulled, stand_in_for
+from core.analysis.incidents.fixes.verification import view_of
+from core.analysis.references.calls import recent_failures
+from core.analysis.resilience.baseline.images import REGISTRY, description_of, image_in, stand_in_for
+from core.analysis.resilience.baseline.references import PLACEHOLDER
 from core.kubernetes.runtime.annotations import settings_of
 from core.kubernetes.runtime.logs import last_lines
 from core.kubernetes.runtime.unknown_images import may_have_command
+from core.lib.kube.failed_calls import Cause
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.pods import node_of
 from core.lib.kube.times import parse_timestamp
 from core.lib.kube.unknown_images import unknown_containers
 from core.lib.language import noted
+from core.linux.network.dns_misses import service_key
 from core.linux.programs.assumptions import is_deliberately_wrong
 from core.simulator.jobs.runner import Runner
 
@@ -28,6 +33,7 @@ FINAL_EXIT = re.compile(r"(?:-c|;|&&) *+exit [1-9]\d*+\s*+$")
 IMAGE_PATH = re.compile(r"(?<= )\.?/(?!tmp/|dev/)\w")
 LOG_LINES = 30
 STABLE_SECONDS = 10
+LOOKUP_SECONDS = 360  # longer than the kubelet's longest backoff
 PATIENCE = 30  # seconds that a container gets beyond the delays of its probes
 
 
@@ -113,21 +119,26 @@ def probe_seconds(container: Obj, name: str) -> int:
     return int(probe.get("initialDelaySeconds", 0) + probe["periodSeconds"] * probe["failureThreshold"])
 
 
-def workaround_for(container: Container, *, has_placeholders: bool, is_live: bool) -> Workaround | None:
-    """Return what lets a failing container run, unless it would also fail on a real cluster."""
+def workaround_for(
+    container: Container, *, has_placeholders: bool, is_live: bool, has_all_services: bool
+) -> Workaround | None:
+    """Return what lets a failing container run, unless it would also fail on a real cluster.
+
+    Without `has_all_services`, an operator or an unrendered chart could define a Service that the container needs.
+    """
     spec = container.spec
     namespace = key_of(container.pod).namespace
     is_replaced = spec["image"].startswith(REGISTRY)
     is_described = bool(description_of(container.runner, namespace, spec["image"]))
     if container.reason in PULL_ERRORS:
-        if container.reason == "ErrImageNeverPull" and not is_live:
-            return PRELOADED
-        return None if is_live or is_replaced or is_described or not may_be_pulled(spec["image"]) else PULLED
+        return None
     if is_described or not (container.has_crashed or container.is_overdue) or _is_meant_to_fail(container):
         return None
     if container.is_oom_killed:
         return ESTIMATED_MEMORY if NOTICE in container.log and not (is_live or is_replaced) else None
     lacks_server = not is_live and (is_waiting_for_server(container) or UNRESOLVED.search(container.log))
+    if lacks_server and has_all_services and _looks_up_missing_service(container):
+        return None
     if not (lacks_server or _meets_gap(container) or _lacks_content(container, has_placeholders)):
         return None
     if _failing_exec_probes(container):
@@ -138,6 +149,20 @@ def workaround_for(container: Container, *, has_placeholders: bool, is_live: boo
 def is_waiting_for_server(container: Container) -> bool:
     """Return whether a container that should be ready runs a script with a network client."""
     return (container.is_overdue or container.has_crashed) and CLIENT.search(container.script) is not None
+
+
+def _looks_up_missing_service(container: Container) -> bool:
+    """Only a name outside the cluster is a gap. A name inside it is `service` or `pod.service`."""
+    runner, pod = container.runner, key_of(container.pod)
+    runner.save()
+    services = set(map(key_of, runner.all("services")))
+    for call in recent_failures(view_of(runner), LOOKUP_SECONDS):
+        is_written = call.target[:1].isalpha() and PLACEHOLDER not in call.target
+        if call.client == str(pod) and call.cause == Cause.NO_SUCH_NAME and is_written:
+            hosts = (call.target, call.target.partition(".")[2])
+            if services.isdisjoint(service_key(host, pod.namespace) for host in hosts):
+                return True
+    return False
 
 
 def _is_meant_to_fail(container: Container) -> bool:
@@ -174,14 +199,6 @@ def _failing_exec_probes(container: Container) -> bool:
     return any(f"{name} probe" in container.warnings for name in names)
 
 
-def _allow_pull(container: Obj) -> None:
-    container["imagePullPolicy"] = "IfNotPresent"
-
-
-def _replace_image(container: Obj) -> None:
-    container["image"] = stand_in_for(container)
-
-
 def _replace_probes(container: Obj) -> None:
     """The probes keep their timing, which decides how long a new Pod is not ready."""
     ports = [port.get("containerPort") for port in container.get("ports", ()) if port.get("protocol", "TCP") == "TCP"]
@@ -191,21 +208,13 @@ def _replace_probes(container: Obj) -> None:
 
 
 def _replace_program(container: Obj) -> None:
-    _replace_image(container)
+    container["image"] = stand_in_for(container)
     _replace_probes(container)
     for name in ("command", "args", "workingDir", "tty"):
         container.pop(name, None)
     container.get("lifecycle", {}).pop("postStart", None)
 
 
-PRELOADED = Workaround(
-    _allow_pull, "imagePullPolicy", noted("The report assumes that every node has the image {image}.")
-)
-PULLED = Workaround(
-    _replace_image,
-    "image",
-    noted("The report assumes that your cluster can pull {image}. A stand-in runs in its place."),
-)
 ESTIMATED_MEMORY = Workaround(
     _replace_program,
     "resources.limits.memory",

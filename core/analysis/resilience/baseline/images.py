@@ -1,8 +1,5 @@
-"""Finds out what the simulator knows of an image, and assumes that a plausible one can be pulled."""
+"""Finds out what the simulator knows of an image."""
 
-import re
-
-from core.analysis.references.inference.images import may_exist_elsewhere
 from core.analysis.resilience.baseline.plan import Template
 from core.kubernetes.runtime.images import (
     Image,
@@ -11,12 +8,11 @@ from core.kubernetes.runtime.images import (
     image_of,
     is_stand_in,
 )
-from core.kubernetes.runtime.references import BadReference, parse_reference
+from core.kubernetes.runtime.references import parse_reference
 from core.lib.kube.objects import Obj
 from core.simulator.jobs.runner import Runner
 
 REGISTRY = "stand-in.local"
-VARIABLE = re.compile(r"[$<{%]|^ko://|[A-Z_]{3}")  # that a build or a script replaces
 
 
 def description_of(runner: Runner, namespace: str, reference: str) -> str:
@@ -44,20 +40,8 @@ def stand_ins_of(runner: Runner, template: Template) -> list[Obj]:
     return found
 
 
-def may_be_pulled(reference: str) -> bool:
-    """Return whether an image that the simulated registries lack can exist: a local, private or newer one."""
-    try:
-        parsed = parse_reference(reference)
-    except BadReference:
-        return VARIABLE.search(reference) is not None
-    return may_exist_elsewhere(parsed, reference)
-
-
 def stand_in_for(container: Obj) -> str:
     """Return an unknown image with the same last part of the name, so that a description can apply to it."""
-    try:
-        parsed = parse_reference(container["image"])
-    except BadReference:
-        return f"{REGISTRY}/{container['name']}:1"
+    parsed = parse_reference(container["image"])
     name = parsed.repository.rpartition("/")[2].replace("private", "own")  # such a name would need a pull Secret
     return f"{REGISTRY}/{name}:{parsed.tag or 1}"

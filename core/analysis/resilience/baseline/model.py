@@ -16,6 +16,7 @@ class Baseline:
     services   `namespace/name` of each Service whose users get no errors
     workloads  `Kind/namespace/name` of each workload that keeps running, including Pods without a controller
     objects    those workloads, and the application's Services, PodDisruptionBudgets, autoscalers and claims
+    problems   the invalid objects, and where the manifests contradict each other
     nodes      the number of worker nodes, which can exceed the option
     rates      the requests per second of the Services that had no users of their own
     calls      the Services that a workload's stand-in is assumed to call, by workload; the calls can form a cycle
@@ -28,6 +29,7 @@ class Baseline:
     objects: tuple[Obj, ...] = ()
     assumptions: tuple[Assumption, ...] = ()
     untested: tuple[Assumption, ...] = ()
+    problems: tuple[Assumption, ...] = ()
     start_incident: Incident | None = None
     chaos: tuple[Document, ...] = ()
     nodes: int = 0

@@ -28,8 +28,10 @@ from core.lib.language import noted
 from core.simulator.jobs.runner import Runner
 
 RELATED = ("services", "poddisruptionbudgets.policy", AUTOSCALERS, CLAIMS)
+JOBS = ("Job", "CronJob")
 
 NO_WORKLOAD = noted("there is nothing to test: no Deployment, StatefulSet, DaemonSet or Pod that keeps running")
+ONLY_JOBS = noted("The input has only Jobs. The report tests only workloads that keep running.")
 NOT_READY = noted("{object} does not become ready.")
 REFUSED = noted("the API server refuses a request that the report needs: {verbatim}")
 
@@ -47,8 +49,12 @@ def redacting(redact: Redactor) -> Iterator[None]:
 
 def require_workloads(plan: Plan) -> None:
     """Raise BadInput if no Pod would run."""
-    if not any(spec_of(each).get("replicas", 1) for each in plan.of_kind(*RESOURCES)):
-        raise BadInput([Assumption(NO_WORKLOAD), *plan.untested])
+    if not (_has_servers(plan) or plan.of_kind(*JOBS)):
+        raise BadInput([*plan.invalid, Assumption(NO_WORKLOAD), *plan.untested])
+
+
+def _has_servers(plan: Plan) -> bool:
+    return any(spec_of(each).get("replicas", 1) for each in plan.of_kind(*RESOURCES))
 
 
 def objects_of(runner: Runner, resource: str) -> list[Obj]:
@@ -66,24 +72,26 @@ def settle(startup: Startup, options: Options, redact: Redactor) -> Baseline:
     rates: dict[str, int] = {}
     calls: dict[str, tuple[str, ...]] = {}
     internal: set[str] = set()
+    require_workloads(plan)
+    if not _has_servers(plan):
+        plan.mistakes.append(plan.of_kind(*JOBS)[0].note(ONLY_JOBS))
     incident = _wait(startup)
-    if incident is None:
+    if incident is None and _has_servers(plan):
         _delete_jobs(runner, plan)
         users = Users(startup, options)
         services = users.start()
         rates = users.rates()
         calls = users.assumed_calls
         internal = users.internal
-        if users.broken and not services and not plan.untested:
-            incident = replace(_explained(startup, users.broken[0]), title=users.broken[0].text)
-        plan.untested += users.broken
-        plan.untested += missing_backends(runner, plan)
+        if (broken := [*users.without_pods, *users.refusing]) and not services and not plan.untested:
+            incident = replace(_explained(startup, broken[0]), title=broken[0].text)
+        _list_mistakes(startup, users)
     incident = incident or _wait(startup)
     keys = {each.key for each in plan.of_kind(*RESOURCES)}
     everything = [Document(obj) for resource in RESOURCES.values() for obj in objects_of(runner, resource)]
     workloads = [each for each in everything if each.key in keys and not is_finished(each.obj)]
-    if incident is None:
-        require_workloads(Plan(workloads, untested=plan.untested))
+    if incident is None and _has_servers(plan):
+        require_workloads(Plan(workloads, untested=plan.untested, invalid=plan.invalid))
     namespaces = {each.namespace for each in workloads}
     related = [Document(obj) for resource in RELATED for obj in objects_of(runner, resource)]
     related = [each for each in related if each.namespace in namespaces and each.key not in BUILT_IN]
@@ -95,6 +103,7 @@ def settle(startup: Startup, options: Options, redact: Redactor) -> Baseline:
         objects=tuple(each.obj for each in (*workloads, *related)),
         assumptions=redact.notes(plan.assumptions),
         untested=redact.notes(plan.untested),
+        problems=redact.notes([*plan.invalid, *plan.mistakes]),
         start_incident=incident and redact.incident(incident),
         nodes=len(nodes),
         zones=len({labels_of(node).get(ZONE) for node in nodes}),
@@ -103,6 +112,17 @@ def settle(startup: Startup, options: Options, redact: Redactor) -> Baseline:
         calls=calls,
         internal=frozenset(internal),
     )
+
+
+def _list_mistakes(startup: Startup, users: Users) -> None:
+    """What is missing is only untested if an operator or a chart could define it."""
+    plan, configuration = startup.plan, users.configuration
+    plan.mistakes += [*users.refusing, *configuration.wrong_ports()]
+    missing = [*users.without_pods, *missing_backends(startup.runner, plan), *configuration.missing_services()]
+    if startup.has_all_services:
+        plan.mistakes += missing
+    else:
+        plan.untested += missing
 
 
 def _wait(startup: Startup) -> Incident | None:

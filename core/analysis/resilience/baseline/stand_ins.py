@@ -1,20 +1,21 @@
-"""Keeps what the simulator invents about a stand-in, its ports and its CPU time, from failing requests."""
+"""Keeps what the simulator invents about a stand-in, such as its ports and its CPU time, from causing failures."""
 
+from core.analysis.references.inference.ports import declared_ports
+from core.analysis.references.stand_ins import infer
 from core.analysis.resilience.baseline.gaps import PROBES, SIMPLE_PROBES
 from core.analysis.resilience.baseline.images import stand_ins_of
-from core.analysis.resilience.baseline.plan import Plan, spec_of
+from core.analysis.resilience.baseline.plan import Plan
+from core.analysis.resilience.manifests.model import Document
 from core.lib.kube.objects import Obj
 from core.lib.kube.quantities import milli
-from core.lib.kube.services import selects_labels
+from core.lib.kube.stand_ins import StandIn, configmaps_of
 from core.lib.language import noted
 from core.simulator.jobs.runner import Runner
-from core.terminal.kubectl.cli.kustomize.items import maps_at
 
 MILLIS_PER_REQUEST = 2  # twice what a stand-in uses
 
-PORT = noted(
-    "No container declares port {port}, which {object} targets. The report assumes that the image listens on it."
-)
+IMAGE = noted("The report assumes that your cluster has the image {image}, or can pull it.")
+PORT = noted("{object} does not declare port {port}. The report assumes that its image listens on it.")
 NO_LIMIT = noted("{object} runs without its low CPU limit, because the CPU time of its image is unknown.")
 
 
@@ -28,21 +29,23 @@ def simplify_sentinel_probes(plan: Plan) -> None:
                 plan.assume(template.document, path, SIMPLE_PROBES.message, name=container.get("name"))
 
 
-def declare_target_ports(runner: Runner, plan: Plan) -> None:
-    """A stand-in listens only on declared ports, but Kubernetes does not require a container to declare any."""
-    for service in plan.of_kind("Service"):
-        selector = spec_of(service).get("selector", {})
-        first: Obj = next(iter(spec_of(service).get("ports", ())), {})
-        port = first.get("targetPort") or first.get("port")
-        for template in plan.templates() if selector and isinstance(port, int) and 0 < port < 1 << 16 else ():
-            labels: Obj = next(maps_at(template.pod, "metadata.labels"), {})
-            if template.document.namespace != service.namespace or not selects_labels(service.obj, labels):
-                continue
-            declared = [each.get("containerPort") for each in maps_at(template.spec, "containers.ports")]
-            containers = stand_ins_of(runner, template)
-            if containers and all(each.get("ports") for each in containers) and port not in declared:
-                containers[0]["ports"].append({"containerPort": port})
-                plan.assume(service, "spec.ports[0].targetPort", PORT, port=port)
+def set_up_stand_ins(plan: Plan, descriptions: list[Obj]) -> list[Document]:
+    """Return the ConfigMap with the ports and images that an import would assume too. `calls.py` has the calls."""
+    inferred = infer([*descriptions, *(each.obj for each in plan.documents)])
+    ports = {
+        workload: {name: StandIn(each.ports) for name, each in containers.items() if each.ports}
+        for workload, containers in inferred.settings.items()
+    }
+    for template in plan.templates():
+        document = template.document
+        for container, path in template.containers():
+            if container.get("image") in inferred.images:
+                plan.assume(document, f"{path}.image", IMAGE, image=container["image"])
+            declared = declared_ports(container)
+            for port in ports.get(document.key, {}).get(container.get("name", ""), StandIn()).ports if declared else ():
+                if port not in declared:
+                    plan.assume(document, f"{path}.ports", PORT, port=port)
+    return list(map(Document, configmaps_of(ports, inferred.images)))
 
 
 def lift_cpu_limits(runner: Runner, plan: Plan, rate: int) -> None:

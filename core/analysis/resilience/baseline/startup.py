@@ -30,6 +30,7 @@ class Startup:
         self.runner = runner
         self.plan = plan
         self.nodes = nodes
+        self.has_all_services = not plan.untested  # an operator or a chart could define more
         self._tried: set[tuple[str, str, gaps.Workaround]] = set()
         self._servers_ready_at = runner.now()
 
@@ -85,10 +86,13 @@ class Startup:
             is_client = gaps.is_waiting_for_server(container)
             if is_client and self.runner.now() < self._servers_ready_at + 2 * gaps.PATIENCE:
                 continue
-            has_placeholders = document.key in self.plan.placeholders
-            if workaround := gaps.workaround_for(
-                container, has_placeholders=has_placeholders, is_live=self.plan.is_live
-            ):
+            workaround = gaps.workaround_for(
+                container,
+                has_placeholders=document.key in self.plan.placeholders,
+                is_live=self.plan.is_live,
+                has_all_services=self.has_all_services,
+            )
+            if workaround:
                 has_changed |= self._apply(document, container, workaround)
         return has_changed
 

@@ -7,7 +7,8 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.model import Kind
 from core.analysis.references.table import references_of
 from core.analysis.resilience.baseline.applying import patch, stored
-from core.analysis.resilience.baseline.entry_points import Service, assume_calls, entry_points
+from core.analysis.resilience.baseline.calls import Configuration
+from core.analysis.resilience.baseline.entry_points import Service, entry_points
 from core.analysis.resilience.baseline.replicas import AUTOSCALERS
 from core.analysis.resilience.baseline.startup import Startup
 from core.analysis.resilience.manifests.model import bad_input
@@ -51,7 +52,7 @@ SENT = noted("Users send requests to the first port of these Services, wait one 
 
 
 class Users:
-    """`broken` has a message for each Service that cannot work as it is defined. `Baseline` describes `internal`."""
+    """`without_pods` and `refusing` have a message for each Service that cannot work. `Baseline` describes `internal`."""
 
     def __init__(self, startup: Startup, options: Options) -> None:
         runner, plan = startup.runner, startup.plan
@@ -59,7 +60,9 @@ class Users:
         self.runner = runner
         self.plan = plan
         self.options = options
-        self.broken: list[Assumption] = []
+        self.configuration = Configuration(runner, plan)
+        self.without_pods: list[Assumption] = []
+        self.refusing: list[Assumption] = []
         self.assumed_calls: dict[str, tuple[str, ...]] = {}
         self.internal: set[str] = set()
         self._callers: dict[str, set[str]] = defaultdict(set)  # the workloads that were seen to call each Service
@@ -75,7 +78,7 @@ class Users:
         """Start the requests, and return the Services that get them. Raises BadInput, ApiError."""
         if not 1 <= self.options.rate <= RATE_MAX:
             raise bad_input(BAD_RATE.format(most=RATE_MAX))
-        self.assumed_calls = dict(assume_calls(self.runner, self.plan, self._services))
+        self.assumed_calls = dict(self.configuration.assume_calls({each.name for each in self._services if each.pods}))
         routes = references_of(ClusterView.bare(self.runner.cluster), Kind.BACKEND)
         self._routed = self.plan.routed | {f"{end.namespace}/{end.name}" for each in routes for end in each.found}
         named = self._named()
@@ -112,13 +115,23 @@ class Users:
         spec, document = service.obj["spec"], service.document
         if not spec.get("selector") or spec["type"] == "ExternalName":
             self.plan.assume(document, "", EXTERNAL)
+        elif not service.pods and self._is_scaled_down(service):
+            self.plan.untested.append(document.note(NO_PODS.format(object=document.title), "spec.selector"))
         elif not service.pods:
-            self.broken.append(document.note(NO_PODS.format(object=document.title), "spec.selector"))
+            self.without_pods.append(document.note(NO_PODS.format(object=document.title), "spec.selector"))
         elif not has_virtual_ip(service.obj) or spec["ports"][0]["protocol"] != "TCP":
             self.plan.assume(document, "", NO_ADDRESS)
         else:
             return True
         return False
+
+    def _is_scaled_down(self, service: Service) -> bool:
+        """Return whether a Service selects a workload that has no Pods on purpose, such as the last release."""
+        known = self.configuration.application.services.get(key_of(service.obj))
+        has_others = any(each.pods for each in self._services)
+        return (
+            has_others and known is not None and any(each.obj["spec"].get("replicas") == 0 for each in known.workloads)
+        )
 
     def _ingresses_of(self, service: Service) -> list[Obj]:
         namespace, name = key_of(service.obj)
@@ -178,7 +191,7 @@ class Users:
         self._send([service], 0)
         document = service.document
         if outcomes == {Outcome.REFUSED}:
-            self.broken.append(document.note(REFUSES.format(object=document.title), "spec.ports[0].targetPort"))
+            self.refusing.append(document.note(REFUSES.format(object=document.title), "spec.ports[0].targetPort"))
         elif Outcome.ERROR in outcomes:
             self.plan.untested.append(document.note(NO_ANSWER.format(object=document.title)))
         else:  # another protocol, or a NetworkPolicy

@@ -32,7 +32,12 @@ def add_arguments(parser: ArgumentParser) -> None:
     """Declare the command's arguments."""
     add = parser.add_argument
     repeated = partial(add, action="append", default=[])
-    add("paths", nargs="+", metavar="PATH", help="a manifest, a folder, a kustomization, or `-` for standard input")
+    add(
+        "paths",
+        nargs="+",
+        metavar="PATH",
+        help="a manifest, folder, zip or chart, or `-` for standard input",
+    )
     repeated("--service", metavar="[NAMESPACE/]NAME", help="send users to this Service; repeatable")
     repeated("--fault", metavar="FAULT[,…]", help="run only these faults, such as `node,drain,rollout`")
     for name, (least, most, text) in NUMBERS.items():

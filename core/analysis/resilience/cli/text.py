@@ -31,6 +31,7 @@ def report_lines(report: Report, earlier: Report | None, *, has_timelines: bool 
     headline = f"{presentation.headline(report)}."
     yield headline
     yield presentation.conditions(report)
+    yield from _section("Problems:", map(located, report.problems))
     if report.start_incident:
         yield from _section("At the start:", _incident(report.start_incident, is_explained=True))
     yield from _section("A change that helps:", map(located, presentation.start_fix(report)))
@@ -94,6 +95,8 @@ def objective_result(objective: Objective, report: Report) -> Iterator[str]:
         yield "Lost data misses every objective. Keep the data on a PersistentVolume."
     if not all(row.is_judged for row in missed):
         yield "A fault that is not judged cannot meet an objective. To leave it out, list the others with --fault."
+    if report.problems:
+        yield "A problem in the manifests misses every objective. Correct it, or remove its file from the input."
     if report.untested:
         yield "An untested workload cannot meet an objective. To leave it out, remove it from the input."
 

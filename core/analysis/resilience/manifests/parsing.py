@@ -15,7 +15,7 @@ from core.lib.apimachinery.plainyaml import YamlError
 from core.lib.kube.declarations import NOT_RESOURCES
 from core.lib.kube.resources import find_by_kind
 from core.lib.language import noted
-from core.terminal.kubectl.manifest.documents import NOT_AN_OBJECT, pieces, syntax_error
+from core.terminal.kubectl.manifest.documents import NOT_AN_OBJECT, UNKNOWN_KIND, pieces, syntax_error
 from core.terminal.kubectl.manifest.positions import Position, positions_of
 
 OBJECTS_MAX = 1_000
@@ -137,6 +137,9 @@ class Parser:
                 implied = {"apiVersion": value.get("apiVersion"), "kind": kind.removesuffix("List")}
                 typed = [implied | item for item in items if isinstance(item, dict)]
                 yield from self._objects(file, typed, position.fields.get("items", position))
+            case {"apiVersion": "v1", "kind": str(kind), "items": list()}:
+                message = UNKNOWN_KIND.format(kind=kind, version="v1")
+                self.invalid.append(Assumption(message, file, position.line_of("kind")))
             case {"apiVersion": str(version)} if NOT_RESOURCES.fullmatch(version.rpartition("/")[0]):
                 return
             case {"apiVersion": str(version), "kind": str(kind)} if kind:

@@ -10,10 +10,14 @@ from typing import Any
 
 from core.analysis.resilience.manifests.model import Document
 from core.analysis.resilience.results import Assumption
+from core.kubernetes.runtime.references import BadReference, parse_reference
 from core.lib.language import noted
 
 PLACEHOLDER = re.compile(r"\$\{(\w++)(?::?[-=]([^{}]*+))?\}|\$([A-Z][A-Z\d_]++)")
 IN_BRACES = re.compile(r"\$\{\w++\}")
+IN_IMAGE = re.compile(r"[$<{%]|^ko://|[A-Z_]{3}")
+TAG = re.compile(r"[a-z0-9][a-z0-9.-]*")
+REGISTRY = "registry.local"
 NAMES = frozenset(
     {"name", "namespace", "image", "replicas", "host", "hosts", "labels", "matchLabels", "selector"}
     | {"claimName", "secretName", "serviceName", "serviceAccountName", "storageClassName", "ingressClassName"}
@@ -40,11 +44,31 @@ def _in_fields(document: Document, parent: Any, path: str, field: str) -> Iterat
             continue
         if isinstance(value, dict | list):
             yield from _in_fields(document, value, place, name)
-        elif isinstance(value, str) and name in NAMES and PLACEHOLDER.search(value):
+        elif isinstance(value, str) and _needs_value(name, value):
             parent[key] = _filled(name, value)
             yield document.note(FILLED.format(field=name, verbatim=parent[key]), place)
         elif isinstance(value, str) and IN_BRACES.search(value):
             yield document.note(KEPT.format(object=document.title), place)
+
+
+def _needs_value(field: str, value: str) -> bool:
+    return (field in NAMES and bool(PLACEHOLDER.search(value))) or (field == "image" and _is_unfinished_image(value))
+
+
+def _is_unfinished_image(value: str) -> bool:
+    """Return whether an image's name is invalid because of a part such as `<your-account>` or `IMAGE_NAME`."""
+    try:
+        parse_reference(value)
+    except BadReference:
+        return IN_IMAGE.search(value) is not None
+    return False
+
+
+def _finished_image(value: str) -> str:
+    """Keep the last part of the name, so that a description can apply to it."""
+    name, _, tag = value.rpartition("/")[2].partition(":")
+    words = re.findall(r"[a-z0-9]+", name.lower()) or ["image"]
+    return f"{REGISTRY}/{'-'.join(words)}:{tag if TAG.fullmatch(tag) else 'latest'}"
 
 
 def _filled(field: str, value: str) -> str | int:
@@ -54,6 +78,8 @@ def _filled(field: str, value: str) -> str | int:
         return found[2] or ("latest" if is_tag else name)
 
     text = PLACEHOLDER.sub(replacement, value)
+    if field == "image" and _is_unfinished_image(text):
+        return _finished_image(text)
     if field != "replicas":
         return text
     return int(text) if re.fullmatch(r"[0-9]{1,9}", text) else 1

@@ -78,5 +78,5 @@ def _baseline_problems(baseline: Baseline, first: Checkpoint, beginning: Beginni
         *images.problems(view, original),
         *guard_rails.gaps(view.objects, application, baseline.internal),
         *(UNHEALTHY.format(names=label_of(name)) for name in application.unhealthy),
-        *(each.text for each in baseline.untested),
+        *(each.text for each in (*baseline.problems, *baseline.untested)),
     )

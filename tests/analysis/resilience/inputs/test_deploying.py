@@ -73,7 +73,7 @@ def test_every_claim_is_bound():
 
 
 @pytest.mark.parametrize("words", REFUSED)
-def test_an_invalid_object_is_refused_at_its_line(words):
+def test_an_input_without_a_valid_workload_is_refused_at_its_line(words):
     text, line = REFUSED[words]
     with pytest.raises(BadInput) as raised:
         deployed(text)
@@ -82,9 +82,9 @@ def test_an_invalid_object_is_refused_at_its_line(words):
 
 @pytest.mark.parametrize("fields", [{"data": {"a": PASSWORD}}, {"stringData": {f"a:{PASSWORD}": ""}}, {PASSWORD: 1}])
 def test_an_invalid_secret_is_not_quoted(fields):
-    with pytest.raises(BadInput, match=r"app\.yaml:\d+: Secret db is invalid") as raised:
-        deployed(web() + manifest("Secret", "db", **fields))
-    assert PASSWORD not in str(raised.value)
+    problems = deployed(web() + manifest("Secret", "db", **fields)).problems
+    assert lines_with(problems, "Secret db is invalid")
+    assert PASSWORD not in str(problems)
 
 
 def test_the_output_of_helm_is_installed_as_helm_would():
@@ -162,7 +162,7 @@ def test_a_rate_that_overloads_the_application_is_lowered_and_listed():
     assert lines_with(deployed(files, rate=60).untested, "It gets 15.") == [18]
 
 
-def test_an_ingress_route_without_a_backend_is_untested():
+def test_an_ingress_route_without_a_backend_is_a_problem():
     backends = {
         "sound": {"name": "web", "port": {"number": 80}},
         "name": {"name": "wbe", "port": {"number": 80}},
@@ -175,4 +175,4 @@ def test_an_ingress_route_without_a_backend_is_untested():
         for name, backend in backends.items()
     }
     baseline = deployed({"web.yaml": web(), **files})
-    assert {note.file for note in baseline.untested} == {"name.yaml", "number.yaml", "port-name.yaml"}
+    assert {note.file for note in baseline.problems} == {"name.yaml", "number.yaml", "port-name.yaml"}

@@ -11,7 +11,7 @@ pytestmark = pytest.mark.django_db
 
 
 def calling(name, host, **fields):
-    return web(f"env: [{{name: TARGET, value: '{host}'}}]", name=name, **fields) + "---\n"
+    return web(f"env: [{{name: TARGET_HOST, value: '{host}'}}]", name=name, **fields) + "---\n"
 
 
 def service(name, app, port, port_name="main", **spec):
@@ -60,7 +60,7 @@ ROUTE = manifest(
 )
 ENTRIES = {
     "route": (CHAIN + ROUTE, "api web"),
-    "cycle": (calling("a", "") + calling("b", "c") + calling("c", "a,b"), "b"),
+    "cycle": (calling("a", "") + calling("b", "c") + calling("c", "a:80,b:80"), "b"),
     "exposed store": (store("db") + web() + service("open", "db", 6379, type="NodePort"), "web"),
     "store with HTTP": (calling("search", "", image="acme/opensearch:2") + web(), "web"),
     "same Pods": (web() + service("www", "web", 81, type="NodePort"), "www"),
@@ -74,7 +74,7 @@ def test_entry_points(case):
     text, names = ENTRIES[case]
     baseline = deployed(text)
     assert baseline.services == tuple(f"default/{name}" for name in names.split())
-    assert not baseline.untested
+    assert baseline.untested == baseline.problems == ()
 
 
 def test_peers_and_simulated_programs_get_no_assumed_calls():

@@ -35,6 +35,7 @@ ERRORS = {
     "text after a separator": (web().replace("---\n", "--- {}\n"), 17, "separator"),
     "no name": (web().replace("{name: web}", "{}", 1), 3, "metadata.name"),
     "no kind": (web().replace("kind: Service", ""), 18, "kind are required"),
+    "a misspelled List": (FORMS["a List"].replace("kind: List", "kind: list"), 29, 'kind "list"'),
     "a template": (web(image="{{ .Values.image }}"), 14, "helm template"),
     "Latin-1": (web("# größer").encode("latin-1"), 15, "UTF-8"),
     "nothing": ("", 0, "no Kubernetes objects"),

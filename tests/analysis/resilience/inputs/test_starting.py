@@ -14,6 +14,7 @@ GAPS = {
     "local-image": {"image": "storefront"},
     "own-registry": {"image": "1234.dkr.ecr.eu-west-1.amazonaws.com/web:1"},
     "variable": {"image": "${IMAGE}"},
+    "account": {"image": "<your-account>/web:1"},
     "never-pulled": {"container": "imagePullPolicy: Never", "image": "acme/preloaded:1"},
     "exec-probe": {"container": "readinessProbe: {exec: {command: [cat, /tmp/ready]}}"},
     "late-probe": {"container": "livenessProbe: {exec: {command: [test, -f, /tmp/up]}, initialDelaySeconds: 40}"},
@@ -22,7 +23,7 @@ GAPS = {
     "image-file": {"container": "command: [sh, -ec, 'test -f /app/version; serve']"},
     "low-limit": {"container": "resources: {limits: {cpu: 2m}}"},
     "low-memory": {"container": "resources: {limits: {memory: 100Mi}}", "image": "mongo:4"},
-    "undeclared-port": {"container": "ports: [{containerPort: 9090}]"},
+    "undeclared-port": {"container": "ports: [{containerPort: 9090}]\n        args: [--port=80]"},
 }
 ERRORS = {
     "a misspelled image": web(image="ngnix"),
@@ -45,7 +46,7 @@ ERRORS = {
 def test_each_gap_gets_an_assumption_in_its_file():
     files = {f"{name}.yaml": web(name=name, **fields) for name, fields in GAPS.items()}
     baseline = deployed(files)
-    assert (baseline.start_incident, baseline.untested) == (None, ())
+    assert (baseline.start_incident, baseline.untested, baseline.problems) == (None, (), ())
     assert set(baseline.services) == {f"default/{name}" for name in GAPS if name != "low-memory"}  # a store
     assert {note.file for note in baseline.assumptions} >= set(files)
 
@@ -54,7 +55,7 @@ def test_each_gap_gets_an_assumption_in_its_file():
 def test_an_error_gets_an_incident(case):
     baseline = deployed(ERRORS[case])
     assert "web" in baseline.start_incident.title
-    assert baseline.untested[0].file == "app.yaml"
+    assert (*baseline.problems, *baseline.untested)[0].file == "app.yaml"
 
 
 @pytest.mark.soak
