@@ -138,3 +138,24 @@ def test_a_target_port_is_opened_unless_the_container_contradicts_it(container, 
 def test_only_a_plausible_image_is_assumed(image, policy, is_assumed, is_local):
     assert (image in infer([deployment("api", image, imagePullPolicy=policy)]).images) == is_assumed
     assert is_local_build({"image": image, "imagePullPolicy": policy}) == is_local
+
+
+def test_no_guess_runs_into_a_network_policy():
+    def only_from(name, client):
+        rule = {"from": [{"podSelector": {"matchLabels": {"app": client}}}]}
+        spec = {"podSelector": {"matchLabels": {"app": name}}, "ingress": [rule]}
+        return manifest("networking.k8s.io/v1", "NetworkPolicy", name, spec=spec)
+
+    shared = [{"configMapRef": {"name": "all"}}]
+    objects = *server("frontend", is_exposed=True, envFrom=shared), *server("backend", envFrom=shared), *database()
+    objects += (manifest("v1", "ConfigMap", "all", data={"DB_HOST": "db"}), only_from("backend", "proxy"))
+    expected = {"backend": ["tcp://$DB_HOST:5432 variable"]}
+    assert calls(*objects, only_from("db", "backend")) == expected
+    assert calls(*objects, only_from("db", "misspelled")) == expected
+
+
+def test_one_configmap_with_all_addresses_does_not_make_everything_call_everything():
+    names, shared = ["cart", "orders", "users", "gateway"], [{"configMapRef": {"name": "all"}}]
+    addresses = manifest("v1", "ConfigMap", "all", data={f"{name.upper()}_URL": f"http://{name}" for name in names})
+    servers = [obj for name in names for obj in server(name, is_exposed=name == "gateway", envFrom=shared)]
+    assert calls(addresses, *servers) == {"gateway": [f"http://${name.upper()}_URL variable" for name in names[:3]]}

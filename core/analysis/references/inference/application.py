@@ -20,6 +20,8 @@ from core.lib.kube.stand_ins import SERVER_KINDS, Call, Evidence
 
 BATCH_KINDS = ("Job", "CronJob")
 STORED = {"ConfigMap": "configmaps", "Secret": "secrets"}
+FRONT_END = re.compile(r"front|client|react|angular|vue|nginx|(?<![a-z])(?:ui|fe|web|www|site|website|webapp)(?![a-z])")
+BACK_END = re.compile(r"back|(?<![a-z])(?:api|be|server|rest)(?![a-z])")
 ADMIN_TOOL = re.compile(r"mongo-?express|phpmyadmin|pgadmin|adminer|redis-?(?:commander|insight)|kafdrop|kafka-ui")
 MONITORING = re.compile(
     r"prometheus|grafana|alertmanager|exporter|metrics|jaeger|zipkin|otel|opentelemetry|loki|promtail|tempo\b|fluent|"
@@ -32,6 +34,7 @@ class Variable(NamedTuple):
 
     value: str
     is_secret: bool = False
+    is_from_whole_source: bool = False  # by `envFrom`
 
 
 @dataclass(eq=False)
@@ -68,6 +71,16 @@ class Workload:
         pod = {"kind": "Pod", "metadata": {"name": self.name}, "spec": {"containers": [first]}}
         has_store_port = any(service.ports[0]["port"] in STORE_PORTS.values() for service in self.services)
         return has_store_port or store_of(pod) is not None
+
+    @property
+    def is_back_end(self) -> bool:
+        """Whether its name is that of an API."""
+        return BACK_END.search(self.name) is not None
+
+    @property
+    def is_front_end(self) -> bool:
+        """Whether its name is that of a server of pages."""
+        return FRONT_END.search(self.name) is not None and not self.is_back_end
 
     @cached_property
     def is_monitoring(self) -> bool:
@@ -127,12 +140,16 @@ class Service:
 
 
 class Edge(NamedTuple):
-    """A workload's need for a Service. `service` is the one that the call names or probably means, if there is one."""
+    """A workload's need for a Service. `service` is the one that the call names or probably means, if there is one.
+
+    It `is_doubtful` if its variable may be meant for a browser or, coming through `envFrom`, for another workload.
+    """
 
     caller: Workload
     container: str
     call: Call
     service: Service | None
+    is_doubtful: bool = False
 
 
 class Application:
@@ -170,7 +187,8 @@ class Application:
             for resource, reference in _references(source, "Ref"):
                 values = self.values(resource, workload.namespace, reference.get("name", ""))
                 prefix = source.get("prefix") or ""
-                found |= {prefix + name: Variable(value, resource == "secrets") for name, value in values.items()}
+                for name, value in values.items():
+                    found[prefix + name] = Variable(value, resource == "secrets", is_from_whole_source=True)
         for each in container.get("env") or ():
             if each.get("value"):
                 known = {name: variable.value for name, variable in found.items()}

@@ -58,7 +58,9 @@ class _Reader:
         text, address = f"{name}={value}", address_in(value)
         is_host = address is not None and (address.scheme or address.host in hosts_in(text.lower()))
         if address and is_host and (service := self._service(address.host)):
-            if HAS_ADDRESS.search(text) or service.is_store or HOST_SUFFIX.search(name):
+            is_named = HAS_ADDRESS.search(text) or service.is_store or HOST_SUFFIX.search(name)
+            is_outside = FOR_BROWSERS.search(name) and address.usual_port not in (0, *service.client_ports)
+            if is_named and not is_outside:
                 yield self._variable_edge(name, address, service)
         elif "//" in value or ":" in value:
             yield from self.of_text(text, Evidence.VARIABLE, name)
@@ -122,17 +124,18 @@ class _Reader:
 
     def _variable_edge(self, name: str, address: Address, service: Service | None) -> Edge:
         port_variable = self._port_variable(name)
-        if address.port or (address.scheme and address.usual_port):
-            port = ""
-        elif port_variable:
+        if port_variable and not address.port:
             port = f":${port_variable}"
+        elif address.usual_port:
+            port = ""
         elif service:
             port = f":{service.main_port(store_port(name))}"
         else:
             port = f":{store_port(name) or STORE_PORTS['postgres']}"
         scheme = service.scheme if service else "tcp"
         call = Call(f"{scheme}://${name}{port}", Evidence.VARIABLE, name)
-        return Edge(self.workload, self.container, call, service)
+        is_doubtful = self.variables[name].is_from_whole_source or FOR_BROWSERS.search(name) is not None
+        return Edge(self.workload, self.container, call, service, is_doubtful)
 
     def _port_variable(self, name: str) -> str:
         """Return `DB_PORT` for `DB_HOST`, if the container sets it. `PORT` alone is the server's own."""

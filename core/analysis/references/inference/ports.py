@@ -24,7 +24,7 @@ def inferred_ports(application: Application, workload: Workload, container: Obj)
     if "ports" in resolve(container["image"]).application:
         return ()
     declared = declared_ports(container)
-    variable = next((each for each in container.get("env") or () if each["name"] == "PORT"), {})
+    variable: Obj = next((each for each in container.get("env") or () if each["name"] == "PORT"), {})
     own = declared or [port for port in [port_in(str(variable.get("value", "")))] if port]
     others = [each for each in workload.spec["containers"] if each is not container]
     taken = {port for each in others for port in declared_ports(each)}
