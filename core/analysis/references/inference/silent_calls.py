@@ -53,6 +53,7 @@ def _calls_to(application: Application, policies: Policies, callee: Workload, ed
     if evident:
         return evident
     plausible = _plausible_callers(application, candidates, callee, edges)
+    plausible.sort(key=lambda each: sum(edge.caller is each for edge in edges))
     return [_edge(each, service, Evidence.UNCALLED) for each in plausible[:CALLERS_MAX]]
 
 

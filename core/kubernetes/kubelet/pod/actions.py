@@ -44,11 +44,12 @@ class StopSandbox:
 
 @dataclass(frozen=True, slots=True)
 class PullImage:
-    """The action that starts to pull a container's image."""
+    """The action that starts to pull a container's image. An assumed one that `is_loaded` appears on the node at once."""
 
     container: str
     image: str
     why: str
+    is_loaded: bool = False
 
     @property
     def what(self) -> str:

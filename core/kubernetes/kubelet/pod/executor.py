@@ -135,8 +135,7 @@ class Executor:
         """Start an image pull, and record its completion time or its error on the Pod's sandbox."""
         sandbox, now = self._sandbox(sync), sync.now
         resolved_at = now + self.runtime.latencies.resolve
-        is_never_pulled = sync.container(action.container).spec.get("imagePullPolicy") == "Never"
-        if is_never_pulled and is_assumed(sync, action.image):
+        if action.is_loaded:
             self.runtime.assume_image(resolve(action.image), now, is_loaded=True)
             pulls = {name: pull for name, pull in sandbox.pulls.items() if name != action.container}
             self.disk.sandboxes.put(replace(sandbox, pulls=pulls))

@@ -75,7 +75,7 @@ def _pull_if_needed(sync: SyncContext, info: ContainerInfo, why: str) -> Iterato
     if is_present and policy != "Always":
         return
     if policy == "Never" and is_assumed(sync, image):
-        yield PullImage(info.name, image, ASSUMED)  # the runtime finds it on the node
+        yield PullImage(info.name, image, ASSUMED, is_loaded=True)
         return
     if policy == "Never":
         yield from _report_never_pull(sync, info)
