@@ -150,6 +150,7 @@ BUDGETS = {
     "class_rollout_s": Budget(high=30),
     "class_rss_mib": Budget(high=1536),
     "matrix_open_s": RATIO_ONLY,
+    "browser_cpu_percent": Budget(high=10),
     "gradebook_s": Budget(high=1),
     "live_start_cpu_s": Budget(high=5),
     "live_board_cpu_ms": Budget(high=50),

@@ -297,6 +297,20 @@ def test_a_recording_needs_no_file_of_the_site(open_tab):
     assert not re.findall(rb'(?:src|href)="[^"]*/static/[^"]*', tab.get("/clusters/link/recording.html"))
 
 
+def test_the_browser_pane_loads_a_page_in_the_only_thread(open_tab):
+    tab = open_tab()
+    tab.post("/link/manifests", text=POD)
+    tab.type("link", "kubectl label pod tea app=tea && kubectl expose pod tea --port 80", "exposed")
+    headers = {"content-type": FORM, "x-csrftoken": "from-cookie"}
+
+    def load():
+        return tab.fetch(f"{ROOT}/clusters/link/browser/load", b"address=tea", method="POST", headers=headers)[1]
+
+    eventually(lambda: b"Answered by <b>tea</b>" in load(), every=0.5)
+    assert f'action="{ROOT}/clusters/link/browser/frame"'.encode() in load()
+    assert tab.evaluate("[name for name in sys.modules if name.startswith(SERVER_CODE)]") == []
+
+
 def test_you_can_be_the_scheduler(open_tab):
     tab = open_tab()
     name = tab.post("/", start="blank").split("/")[2]

@@ -79,7 +79,8 @@ export class BrowserPane {
     }
     const offered = this.root.querySelector(subject ? `option[data-subject="${CSS.escape(subject)}"]` : 'option');
     const scripted = isNew && document.querySelector('#lab article')?.getAttribute('data-browse');
-    const wanted = address || (!subject && scripted) || ((subject || !this.input.value) && offered?.getAttribute('value'));
+    const wanted =
+      address || (!subject && scripted) || ((subject || !this.input.value) && offered?.getAttribute('value'));
     if (wanted) this.input.value = wanted;
     if (!passive) this.find('.browser-bar button').focus();
     const isAsked = address || subject || (!passive && !this.own);
@@ -100,7 +101,11 @@ export class BrowserPane {
     const [form, results] = [/** @type {HTMLFormElement} */ (this.input.form), this.find('.browser-results')];
     const body = new URLSearchParams({ address: this.input.value });
     results.ariaBusy = 'true';
-    const result = await fragmentFrom(form.action, { method: 'POST', body, headers: { ...HEADERS, 'X-CSRFToken': token() } })
+    const result = await fragmentFrom(form.action, {
+      method: 'POST',
+      body,
+      headers: { ...HEADERS, 'X-CSRFToken': token() },
+    })
       .then((content) => /** @type {HTMLElement} */ (content.firstElementChild))
       .catch(refusalPage);
     if (number !== this.loads) return;
@@ -151,7 +156,8 @@ export class BrowserPane {
     const own = { time: Number(time), hasFailed: failed !== undefined, wasOutage: this.wasOutage };
     if (this.shown === 'recovery' && users?.outcome) own.hasFailed = false; // your failure belongs to an earlier outage
     const shown = shownOf(own, users);
-    if (shown !== this.shown && !(this.shown === 'failure' && users?.outcome)) this.switchTo(shown, users?.outcome ?? '');
+    if (shown !== this.shown && !(this.shown === 'failure' && users?.outcome))
+      this.switchTo(shown, users?.outcome ?? '');
     this.find('.browser-users').hidden = !isFollowing;
     const hasWhy = Boolean(this.root.querySelector('.browser-result:not([hidden]) .browser-why'));
     drawStrip(this.find('.browser-users'), users, service, hasWhy);

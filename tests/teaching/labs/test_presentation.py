@@ -27,6 +27,7 @@ def test_a_step_names_its_layout_level_and_highlights() -> None:
         ("level: details", "'level' must be one of overview"),
         ("highlight: [deployment/default/web]", "unknown kind 'deployment'"),
         ("highlight: [fault/scheduler]", "unknown kind 'fault'"),
+        ("browse: ftp://web", "'browse': 'ftp://web' is not an address"),
         ("focus: [deployment/web]", "'focus': .*unknown kind"),
         ("omit: [raft]", "'omit' must be .* etcd-members, .* not 'raft'"),
         ("omit: [none, etcd]", "'omit' must be .* not 'none'"),

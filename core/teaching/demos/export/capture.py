@@ -14,6 +14,7 @@ from core.teaching.demos.views import caption_context
 from core.teaching.demos.virtual import VirtualDemo
 from core.teaching.labs.reconciliation import drawn_reconciliation
 from core.teaching.parsing.presentation import Presentation
+from core.web.dashboard.recording.browser import page_html
 from core.web.dashboard.recording.present import FeedCursor, as_exported, diagram_of, panel_html
 
 Frame = dict[str, Any]
@@ -107,6 +108,8 @@ class _Recorder:
             context = caption_context(self.demo.playback)
             scene.caption = render_to_string("labs/caption.html", context | {"is_exported": True})
             scene.panel = context["opens"] and panel_html(ClusterView.of(self._cluster()), context["opens"])
+            if not scene.panel and (address := context["presentation"].browse):
+                scene.panel = page_html(ClusterView.of(self._cluster()), self.demo.driver.host, address, seed=number)
             if context["reconciles"]:
                 view = as_exported(ClusterView.of(self._cluster()))
                 scene.reconciliation = drawn_reconciliation(view, context["reconciles"])

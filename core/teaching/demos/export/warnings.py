@@ -12,7 +12,9 @@ def scene_warnings(demo: VirtualDemo, recorded: list[Any]) -> Iterator[str]:
     for number, (scene, content) in enumerate(zip(demo.script.acts, recorded, strict=True), 1):
         if set(scene.arguments("layout")) - {"diagram"}:
             yield tr("Scene {number}: an export ignores `layout`.", number=number)
-        if scene.arguments("open") and not content["panel"]:
+        if scene.arguments("open") and scene.arguments("browse"):
+            yield tr("Scene {number}: an export has room for either `open` or `browse`.", number=number)
+        elif scene.arguments("open") and not content["panel"]:
             yield tr(
                 "Scene {number}: the panel is left out, because it does not exist or needs write access.", number=number
             )

@@ -18,7 +18,7 @@ def expect_panes(page: Page, *names: str) -> None:
     for name, selector in PANES.items():
         expect(page.locator(selector)).to_be_visible(visible=name in names)
     assert overlapping_panes(page) == []
-    assert cut_off_labels(page, ".top, #pane-bar, #lab, #side, #shell, #editor") == []
+    assert cut_off_labels(page, ".top, #pane-bar, #lab, #side, #shell, #editor, #browser") == []
 
 
 def visible_controls(page: Page, outside: str = "#stage") -> list[str]:

@@ -9,7 +9,7 @@ from playwright.sync_api import Browser, Page, Route, expect
 from tests.support.machine import Machine
 
 OPEN_LOG_AND_TIMELINE = """
-  localStorage['cluster-viz.log-details'] = localStorage['cluster-viz.timeline-open'] = 'true';
+  if (origin !== 'null') localStorage['cluster-viz.log-details'] = localStorage['cluster-viz.timeline-open'] = 'true';
 """
 
 

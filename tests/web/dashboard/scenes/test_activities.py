@@ -32,7 +32,7 @@ def test_dashboard_has_at_most_20_controls_also_during_a_failure(browser: Browse
         expect(page.locator("#timebar")).to_contain_text("Requests to", timeout=90_000)
         expect(page.locator("#faults")).to_have_text("Healthy", timeout=90_000)
         expect_controls(page, 20)
-        expect(page.locator(".top > #find-button")).to_be_visible()
+        expect(page.locator(".top > [data-pane-toggle]")).to_have_text(["Browser", "Terminal"])
         expect(page.locator("#levels button")).to_have_text(["Cluster", "Application", "Access"])
         expect(page.locator(".outlook-text")).to_have_text("")
         expect(page.locator("#pointers, #timeline .bar")).to_have_count(0)
