@@ -2,6 +2,7 @@
 
 import json
 import re
+import zipfile
 from base64 import urlsafe_b64encode
 from hashlib import sha256
 
@@ -353,6 +354,28 @@ def test_a_resilience_report_runs_to_its_end(tab):
     chooser.value.set_files({"name": "app.yaml", "mimeType": "text/yaml", "buffer": APPLICATION.encode()})
     tab.frame.locator("#report-actions").wait_for(timeout=5 * START_MS)
     expect(tab.frame.get_by_role("link", name="Save as HTML")).to_be_visible()
+    tab.frame.get_by_role("button", name="Open as a cluster").click()
+    expect(tab.frame.locator("#assumptions")).to_contain_text("to Service web", timeout=START_MS)
+
+
+@pytest.mark.soak
+def test_a_zip_opens_as_a_cluster_after_a_refused_text(tab, tmp_path):
+    with zipfile.ZipFile(tmp_path / "shop.zip", "w", zipfile.ZIP_DEFLATED) as archive:
+        archive.writestr("shop/app.yaml", APPLICATION.replace("nginx:1.27", "shop:dev"))
+        archive.writestr("shop/secret.yaml", "{apiVersion: v1, kind: Secret, metadata: {name: a}, stringData: {a: b}}")
+    tab.page.goto("#/")
+    tab.frame.locator("#pasted").fill("kind: [", timeout=START_MS)
+    tab.frame.get_by_role("button", name="Open the pasted text").click()
+    expect(tab.frame.locator("#upload-error")).to_contain_text("pasted.yaml", timeout=START_MS)
+    expect(tab.frame.locator("#pasted")).to_have_value("kind: [")
+    tab.frame.locator("#choose-files").set_input_files(tmp_path / "shop.zip")
+    expect(tab.frame.locator("#assumptions")).to_contain_text("shop:dev", timeout=START_MS)
+    tab.frame.locator('body[data-link="live"]').wait_for()
+    users = tab.frame.locator("#assumptions li:has(form)")
+    users.get_by_role("button", name="Change").click()
+    users.get_by_role("spinbutton").first.fill("37")
+    users.get_by_role("button", name="Save").click()
+    expect(users.locator("p")).to_contain_text("37")
 
 
 def test_a_broken_cache_is_replaced_and_a_visitor_can_start_again(tab):

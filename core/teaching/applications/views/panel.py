@@ -22,17 +22,24 @@ from core.teaching.applications.notes import CONFIGMAP, NAMESPACE, ImportAssumpt
 from core.terminal.kubectl.target import Target
 from core.web.common import hooks
 from core.web.common.found import cluster_named
+from core.web.dashboard.inspect.stand_in import SECTION
 
 Note = tuple[str, str]  # a file with its line, and a sentence
 
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """One assumption. `change` and `remove` are addresses of the inspector. `users` has the rates and paths of `subject`."""
+    """One assumption.
+
+    change, remove  addresses of the inspector
+    section         the part of the panel `change` to show
+    users           the rates and paths of the object `subject`
+    """
 
     text: str
     location: str = ""
     change: str = ""
+    section: str = ""
     remove: str = ""
     subject: str = ""
     users: tuple[tuple[int | str, str], ...] = ()
@@ -90,7 +97,7 @@ def _row(view: ClusterView, assumption: ImportAssumption) -> Row:
         case Kind.SUPPLIED:
             return Row(text, source, change=f"edit/{target.subject}", remove=f"delete/{target.subject}")
         case Kind.STAND_IN:
-            return Row(text, source, change=target.panel)
+            return Row(text, source, change=target.panel, section=SECTION)
         case _:
             return Row(text, source, change=f"edit/{target.subject}")
 

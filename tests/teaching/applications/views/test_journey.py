@@ -31,6 +31,9 @@ def test_a_zip_runs_and_lists_its_assumptions(empty_machine, tmp_path):
         assert empty_machine.cluster("quiz").ready_pods()
         expect(panel).to_contain_text("Skipped files (1)")
 
+        panel.get_by_role("link", name="Change").press("Enter")
+        expect(page.locator("#stand-in textarea")).to_be_in_viewport(timeout=PATIENCE)
+
         users = panel.locator("li:has(form)")
         users.get_by_role("button", name="Change").press("Enter")
         assert not violations(page, "#assumptions")
