@@ -5,6 +5,7 @@
 - `setup.py`: the job, which creates them and sends users to the entry points (`entry_points.py`)
 - `notes.py`, `assumptions.py`: what the import has assumed, and how the cluster keeps that
 - `cluster_files.py`: tells a `.cvz` file from manifests
+- `views/`: the upload on the home page, *Open as a cluster*, and the assumptions panel
 
 Start with: `opening.py`.
 """

@@ -40,7 +40,7 @@ class MemoryUploadHandler(MemoryFileUploadHandler):
             self.activated = True
 
 
-def uploads_of(request: HttpRequest) -> list[UploadedFile]:
+def uploads_of(request: HttpRequest) -> list[UploadedFile[bytes]]:
     """Return the uploads of all fields."""
     return list(chain.from_iterable(uploads for _, uploads in request.FILES.lists()))
 

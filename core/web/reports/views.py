@@ -11,7 +11,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_POST
 
 from core.analysis.resilience.results import Experiment, Options, Report
-from core.lib.language import language, tr, translate_noted
+from core.lib.language import language, marked, tr, translate_noted
 from core.models import Cluster, ResilienceRun
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobFailed
@@ -26,6 +26,7 @@ from core.web.reports.runs import Scope
 from core.web.reports.stored_baseline import StoredBaseline
 from core.web.reports.table import Column, Result, context_of
 
+NO_RUN = marked("This run was deleted, or has not finished.")
 CLUSTERS_MAX = 12  # links on the page outside a cluster
 REPLAY_POLICY = "frame-ancestors 'self'"  # a recording has the rest of its policy in its markup
 
@@ -94,7 +95,7 @@ def download(request: HttpRequest, name: str = "") -> HttpResponse:
     stored = list(scope_of(request, name).runs())
     run = numbered(stored, request.GET.get("run"))
     if run is None or not run.is_finished:
-        raise Http404(tr("This run was deleted, or has not finished."))
+        raise Http404(tr(NO_RUN))
     report = Report.from_json(run.report)
     if other := _compared(request, stored, run):
         content = document.html(report, Report.from_json(other.report), (other.number, run.number))
@@ -112,7 +113,7 @@ def replay(request: HttpRequest, name: str = "") -> HttpResponse:
     run = numbered(list(scope_of(request, name).runs()), request.GET.get("run"))
     experiment = _experiment(request, Report.from_json(run.report)) if run else None
     if run is None or run.baseline is None or experiment is None:
-        return _no_replay(tr("This run was deleted, or has not finished."), HTTPStatus.NOT_FOUND)
+        return _no_replay(tr(NO_RUN), HTTPStatus.NOT_FOUND)
     baseline = StoredBaseline(bytes(run.baseline), run.signing_key)
     client = JobClient("replay", requester_for(visitor_of(request)), is_connected)
     try:

@@ -73,6 +73,7 @@ NOT_READ = {
     *(f"{path}: urlpatterns" for path in ENTRIES if path.endswith("urls.py")),  # Django looks for this name
     *(f"{path.replace('.', '/')}.py: urlpatterns" for path in paths_of("urls").values()),
     "core/browser/settings.py: ROOT_URLCONF",
+    "core/teaching/applications/views/urls.py: urlpatterns",
     "core/teaching/links/urls.py: urlpatterns",
     *(f"core/teaching/classes/live_drills/{name}/urls.py: urlpatterns" for name in ("console", "debrief", "faults")),
     *(

@@ -13,7 +13,7 @@ from core.web.common.access.rights import Permission
 from core.web.common.access.visitor import visitor_of
 from core.web.common.pages import waits_for_job
 from core.web.common.uploads import BadForm
-from core.web.reports.views import numbered, scope_of, url_of
+from core.web.reports.views import NO_RUN, numbered, scope_of, url_of
 
 
 @waits_for_job
@@ -27,7 +27,7 @@ def open_report(request: HttpRequest, name: str = "") -> HttpResponse:
     scope = scope_of(request, name)
     run = numbered(list(scope.runs()), request.POST.get("run"))
     if run is None or run.manifests is None:
-        raise Http404(tr("This run was deleted, or has not finished."))
+        raise Http404(tr(NO_RUN))
     try:
         return redirect(import_stored(request, bytes(run.manifests), name_for(run.files)))
     except BadForm as error:

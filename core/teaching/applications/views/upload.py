@@ -84,7 +84,7 @@ def _import(request: HttpRequest, files: dict[str, bytes], name: str = "") -> st
     return import_files(request, files, name)
 
 
-def _has_cluster(upload: UploadedFile) -> bool:
+def _has_cluster(upload: UploadedFile[bytes]) -> bool:
     name = upload.name or ""
     is_named_so = is_cluster_file(name, b"")  # such a file can be large, so it is not read here
     found = is_named_so or is_cluster_file(name, upload.read())

@@ -136,6 +136,7 @@ def test_a_report_opens_as_a_cluster_without_the_values_of_its_secrets(client):
     objects = str(list(ClusterObject.objects.values()))
     assert "example.com/acme/web:1" in objects
     assert not has_password(objects)
+    assert client.get("/clusters/shop/assumptions").text.count("replaced with placeholders") == 1
 
 
 def test_a_student_cannot_open_a_report_as_a_cluster(settings):

@@ -8,11 +8,7 @@ const upload = (path, text = '') => ({ path, file: new File([text], path.split('
 const paths = (uploads) => uploads.map(({ path }) => path);
 
 test('a folder gives its manifests, and the files that a kustomization names', async () => {
-  const kept = [
-    upload('app/kustomization.yaml', 'envs: [.env]'),
-    upload('app/.env'),
-    upload('app/base/web.yml', POD),
-  ];
+  const kept = [upload('app/kustomization.yaml', 'envs: [.env]'), upload('app/.env'), upload('app/base/web.yml', POD)];
   const skipped = ['app/main.go', 'app/.github/ci.yaml', 'app/node_modules/a/package.json'].map((path) => upload(path));
   assert.deepEqual(paths(await needed([...skipped, ...kept], LIMITS)), paths(kept));
 });
@@ -20,10 +16,7 @@ test('a folder gives its manifests, and the files that a kustomization names', a
 test('the other files of a repository count against no limit', async () => {
   const large = 'x'.repeat(200);
   const others = ['logo.png', 'package-lock.json', ...[...'abcdef'].map((name) => `data/${name}.json`)];
-  const sent = await needed(
-    [...others.map((path) => upload(path, large)), upload('k8s/web.yaml', POD)],
-    LIMITS,
-  );
+  const sent = await needed([...others.map((path) => upload(path, large)), upload('k8s/web.yaml', POD)], LIMITS);
   assert.deepEqual(paths(sent), ['k8s/web.yaml', 'package-lock.json', 'data/a.json', 'data/b.json']);
   assert.deepEqual(
     sent.map(({ file }) => file.size),
