@@ -116,11 +116,13 @@ def test_hidden_parts_and_own_descriptions_do_not_count():
         "kubectl expose deployment shop --cluster-ip=None",
         "run 30s",
         "kubectl annotate pods -l app=shop cluster-viz.dev/start-seconds=0",
+        "kubectl -n kube-public create configmap images.stand-ins --from-literal=images=shop:dev",
     )
     assert [each.partition(". ")[0] for each in measured(state).problems] == [
         "The nodes must keep their original zones.",
         "Deployment kube-system/hidden cannot be tested",
         "Only your teacher can describe the image example.com/web:1.0",
+        "Only your teacher can set up stand-ins",
         "Remove the annotation cluster-viz.dev/start-seconds from the Pods of Deployment shop.",
         "Deployment ingress-nginx/shop cannot be tested",
         "No request reaches the Service shop",
