@@ -9,6 +9,5 @@ Start with: `deployment.py`.
 from core.analysis.resilience.baseline.deployment import deploy
 from core.analysis.resilience.baseline.live import from_checkpoint
 from core.analysis.resilience.baseline.model import Baseline
-from core.analysis.resilience.baseline.supplying import supplied_plan
 
-__all__ = ["Baseline", "deploy", "from_checkpoint", "supplied_plan"]
+__all__ = ["Baseline", "deploy", "from_checkpoint"]

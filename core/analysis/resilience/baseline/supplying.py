@@ -1,6 +1,7 @@
 """Plans the objects and nodes of an application, and supplies what its manifests need but do not define.
 
 The import of an application and the resilience report share these steps. They need no cluster, and correct no mistake.
+Jobs, node ports, images and replicas stay as they are written.
 """
 
 from dataclasses import replace
@@ -12,12 +13,6 @@ from core.analysis.resilience.baseline.plan import Plan
 from core.analysis.resilience.manifests.model import BadInput, Manifests
 from core.analysis.resilience.results import Options
 from core.lib.kube.objects import clone
-
-
-def supplied_plan(manifests: Manifests, options: Options) -> tuple[Plan, Nodes]:
-    """Return the objects and nodes to create. Jobs, node ports, images and replicas stay as written. Raises BadInput."""
-    plan = selected_plan(manifests)
-    return plan, supply(plan, options)
 
 
 def selected_plan(manifests: Manifests) -> Plan:

@@ -38,8 +38,8 @@ def _in_fields(document: Document, parent: Any, path: str, field: str) -> Iterat
     """`field` is the name of `parent`. It also stands for the items of a list and the values of labels."""
     is_list = isinstance(parent, list)
     for key, value in list(enumerate(parent) if is_list else parent.items()):
-        name = field if is_list or (field in LABELS and isinstance(value, str)) else key
-        place = f"{path}[{key}]" if is_list or "." in key else f"{path}.{key}".removeprefix(".")
+        name = field if is_list or (field in LABELS and isinstance(value, str)) else str(key)
+        place = f"{path}[{key}]" if is_list or "." in str(key) else f"{path}.{key}".removeprefix(".")
         if name in TEXTS:
             continue
         if isinstance(value, dict | list):

@@ -4,7 +4,7 @@ import pytest
 
 from core.analysis.resilience import presentation
 from core.analysis.resilience.analysis import analyze
-from core.analysis.resilience.baseline import supplied_plan
+from core.analysis.resilience.baseline.supplying import selected_plan, supply
 from core.analysis.resilience.results import Objective, Options
 from tests.support.analysis.resilience.inputs.samples import PASSWORD, deployed, lines_with, manifest, read, web
 
@@ -38,6 +38,12 @@ def proxy(upstream):
     return text + manifest("ConfigMap", "conf", data={"default.conf": conf}) + "---\n" + web(name="api")
 
 
+def plan_of(text):
+    plan = selected_plan(read(text))
+    supply(plan, Options())
+    return plan
+
+
 def report_of(text):
     *_, report = analyze(read(text), Options(faults=("quorum",), advice=False), workers=1)
     return report
@@ -45,14 +51,14 @@ def report_of(text):
 
 @pytest.mark.parametrize("words", MISSPELLED)
 def test_nothing_is_supplied_for_a_misspelled_name(words):
-    plan, _ = supplied_plan(read(MISSPELLED[words]), Options())
+    plan = plan_of(MISSPELLED[words])
     assert plan.supplied == []
     assert len(lines_with(plan.mistakes, words)) == 1
 
 
 def test_a_sibling_of_a_defined_name_is_supplied():
     references = "envFrom: [{secretRef: {name: db}}, {secretRef: {name: db-admin}}, {secretRef: {name: db-password}}]"
-    plan, _ = supplied_plan(read(web(references) + manifest("Secret", "db")), Options())
+    plan = plan_of(web(references) + manifest("Secret", "db"))
     assert [document.title for _, document in plan.supplied] == ["Secret db-admin", "Secret db-password"]
     assert plan.mistakes == []
 
@@ -60,7 +66,7 @@ def test_a_sibling_of_a_defined_name_is_supplied():
 def test_the_shared_plan_keeps_jobs_and_supplies_what_they_need():
     job = {"template": {"spec": {**JOB["template"]["spec"], "serviceAccountName": "backup"}}}
     text = manifest("CronJob", "backup", "batch/v1", spec={"schedule": "@daily", "jobTemplate": {"spec": job}})
-    plan, _ = supplied_plan(read(text), Options())
+    plan = plan_of(text)
     assert [each.title for each in plan.documents] == ["CronJob backup", "ServiceAccount backup"]
     assert "suspend" not in plan.documents[0].obj["spec"]
 
