@@ -3,6 +3,7 @@
 /** @import {Document} from './types.js' */
 
 const MANY = 5; // from this many workloads, an incident is marked among them instead of replacing them
+const MANY_OBJECTS = 10; // from this many cards, even a single workload is shown as one card if they do not fit
 const GROWTH = 1.1;
 
 export class Distance {
@@ -13,8 +14,9 @@ export class Distance {
    * Returns whether the view must load the workloads instead of drawing these objects.
    * @type {(objects: Document, fits: boolean, area: number, hasIncident: boolean) => boolean}
    */
-  rejects({ workloads = 0 }, fits, area, hasIncident) {
-    const isTooLarge = workloads > 1 && (!fits || (hasIncident && workloads >= MANY));
+  rejects({ workloads = 0, cards = [] }, fits, area, hasIncident) {
+    const canFold = workloads > 1 || (workloads === 1 && cards.length >= MANY_OBJECTS && !hasIncident);
+    const isTooLarge = canFold && (!fits || (hasIncident && workloads >= MANY));
     if (isTooLarge) this.overflow = { area, hasIncident, cards: 0 };
     return isTooLarge;
   }

@@ -3,6 +3,7 @@
 /** @import {Box, Card, Fitted, Graph, Layout, Point, Size} from './types.js' */
 import { width as textWidth } from '../draw/letters.js';
 import { clamp } from '../words.js';
+import { inTwoBands } from './bands.js';
 import { boundsOf, frameAround, layOutConnected } from './columns.js';
 import { componentsOf, groupBy } from './components.js';
 import { FOLD, fold } from './fold.js';
@@ -29,7 +30,7 @@ const RATES_MAX = 12; // with more calls, their rates appear only on hover
  */
 export function layOut(graph, pane, before) {
   if (isFar(graph)) return farLayout(graph, pane, before);
-  const fresh = leastFolded(graph, pane);
+  const fresh = brokenIfNeeded(graph, pane);
   const widths = new Map(before?.cards.map(({ card, width }) => [card.id, width]));
   const hasSameCards = widths.size === graph.cards.length && graph.cards.every(({ id }) => widths.has(id));
   if (!before?.fits || before.folding !== fresh.folding || !hasSameCards) return fresh;
@@ -69,6 +70,17 @@ function farLayout(graph, pane, before) {
     if (layout.fits) break;
   }
   return layout;
+}
+
+/**
+ * Folds first, and breaks a long chain only if that makes everything fit. One namespace then loses its frame.
+ * @type {(graph: Graph, pane: Pane) => Fitted}
+ */
+function brokenIfNeeded(graph, pane) {
+  const whole = leastFolded(graph, pane);
+  if (whole.width <= pane.width || !graph.mayBreak) return whole;
+  const broken = leastFolded({ ...graph, isBroken: true, groups: graph.groups.length > 1 ? graph.groups : [] }, pane);
+  return broken.fits ? broken : whole;
 }
 
 /** @type {(graph: Graph, pane: Pane) => Fitted} */
@@ -118,7 +130,9 @@ function packed(graph, pane, folding) {
     const group = soleGroup({ ...component, groups });
     const folded = fold({ ...component, groups: group ? [] : groups }, folding);
     if (isFar(graph)) return { group, layout: layOutWithin(folded, Infinity) };
-    return { group, layout: withMessages(layOutWithin(folded, space.width)) };
+    const layout = layOutWithin(folded, space.width);
+    const breaks = graph.isBroken && layout.width > space.width;
+    return { group, layout: withMessages(breaks ? inTwoBands(layout, space) : layout) };
   });
   const blocks = groupBy(parts, ({ group }) => group).flatMap((members) => {
     const layouts = members.map(({ layout }) => layout);

@@ -230,7 +230,10 @@ export class ApplicationView {
     const setting = String([width, height, zoom, choices, ...this.opened]);
     const pane = { width: width / zoom, height: height / zoom, scaleMax: SCALE_MAX };
     const prefersRows = Boolean(this.detail?.workload); // the user has asked for its fields
-    const layout = layOut({ ...content, cards, prefersRows }, pane, setting === this.setting ? before : null);
+    const prefersWorkloads = this.isAutomatic && Number(content.workloads) > 1; // if the objects do not fit
+    const mayBreak = !prefersWorkloads && !presented.focus.length && !IS_DEMO;
+    const graph = { ...content, cards, prefersRows, mayBreak };
+    const layout = layOut(graph, pane, setting === this.setting ? before : null);
     if (this.movesAway(this.content, layout.fits)) return;
     this.layout = layout;
     this.setting = setting;

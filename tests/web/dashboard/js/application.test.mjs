@@ -309,3 +309,22 @@ test('a failed lookup gives the only namespace no frames', () => {
     [],
   );
 });
+
+test('one workload with a claim and RBAC fits in two bands', () => {
+  const named = (id) => card(id, 0, { name: `notes-${id}-name`, kind: 'PersistentVolumeClaim' });
+  const links = 'users-ingress ingress-service service-pod config-pod secret-pod pod-claim claim-volume volume-class';
+  const pairs = `${links} pod-account account-binding binding-role`.split(' ').map((each) => each.split('-'));
+  const edges = pairs.map(([source, target]) => edge(source, target, { source_row: '', target_row: '' }));
+  const objects = graph([...new Set(pairs.flat())].map(named), edges);
+  const pane = { width: 1010, height: 488 };
+  assert.ok(!layOut(objects, pane).fits);
+  const { fits, cards, lines } = layOut({ ...objects, mayBreak: true }, pane);
+  assert.ok(fits);
+  assert.ok(cards.every((one) => cards.every((other) => one === other || !overlaps(one, other))));
+  const touches = (id, { x, y }) =>
+    overlaps(
+      cards.find((box) => box.card.id === id),
+      { x: x - 1, y: y - 1, width: 2, height: 2 },
+    );
+  assert.ok(lines.every(({ edge, points }) => touches(edge.source, points[0]) && touches(edge.target, points.at(-1))));
+});

@@ -50,6 +50,11 @@ for (const [shape, callers] of Object.entries(CALLERS))
     assertInSight(application(40, callers, 'service', 25), WHOLE);
   });
 
+test('a single workload with many objects becomes one card if they do not fit', () => {
+  const rejects = (count) => new Distance().rejects({ workloads: 1, cards: Array(count).fill({}) }, false, 1, false);
+  assert.deepEqual([rejects(4), rejects(12)], [false, true]);
+});
+
 test('the figures move from the lines to the cards if the pane is small', () => {
   const graph = application(4, CALLERS['long chain']);
   const [wide, narrow] = [WHOLE, LAB].map((pane) => layOut(graph, pane));
