@@ -2,10 +2,11 @@
 
 from collections.abc import Iterator
 
+from core.analysis.references.inference.images import is_local_build
 from core.analysis.references.inputs import PodSource
 from core.analysis.references.model import Kind
 from core.analysis.references.table import references_of
-from core.analysis.why.answer import Answer, Clause, Next, answer, fails, holds, waits
+from core.analysis.why.answer import Answer, Clause, Next, answer, assumes, fails, holds, waits
 from core.analysis.why.containers import ContainerReport, reported
 from core.analysis.why.corrections.containers import with_pull_policy
 from core.analysis.why.kubelets import after_wait, sync_context_of, wait_for
@@ -17,7 +18,14 @@ from core.analysis.why.view import View
 from core.kubernetes.kubelet.pod.context import SyncContext
 from core.kubernetes.kubelet.pod.rules.images import latest_pull
 from core.kubernetes.runtime.built.registry import NOT_PUSHED
-from core.kubernetes.runtime.images import ASSUMED, ERR_IMAGE_PULL, INVALID_IMAGE_NAME, ONLY_KNOWN, full_name
+from core.kubernetes.runtime.images import (
+    ASSUMED,
+    ERR_IMAGE_PULL,
+    INVALID_IMAGE_NAME,
+    ONLY_KNOWN,
+    description_for,
+    full_name,
+)
 from core.kubernetes.runtime.references import BadReference, parse_reference
 from core.lib.kube.pods import node_of
 from core.lib.kube.podsummary import summary
@@ -60,6 +68,9 @@ def _failure(view: View, pod: Subject, container: ContainerReport) -> Iterator[C
         )
         yield waits(text, pod.address, "status.containerStatuses")
         return
+    if _is_local_build(view, pod, container):
+        yield from _local_build(pod, container)
+        return
     is_denied = any(words in container.waiting.get("message", "") for words in DENIED)
     key, advice = "image", tr("Correct the image's name or tag.")
     if container.waiting["reason"] == NEVER:
@@ -81,6 +92,29 @@ def _failure(view: View, pod: Subject, container: ContainerReport) -> Iterator[C
     failure = with_field(view, failure, pod.field_at(*container.path, key), container.spec.get(key, ""), "", advice)
     yield with_pull_policy(failure, pod, container) if container.waiting["reason"] == NEVER else failure
     yield from (reference_clause(view, each) for each in secrets if each.missing)
+
+
+def _is_local_build(view: View, pod: Subject, container: ContainerReport) -> bool:
+    """An image that is described, was built on the workstation, or that a teacher's rule refuses, has another remedy."""
+    message = container.waiting.get("message", "")
+    has_other_reason = NOT_PUSHED in message or message.endswith(ONLY_KNOWN)
+    if has_other_reason or view.hidden or not is_local_build(container.spec):
+        return False
+    image = container.spec["image"]
+    is_built = not view.is_past and full_name(image) in view.pushed_tags()
+    return not (is_built or description_for(image, pod.key.namespace, view.objects.get))
+
+
+def _local_build(pod: Subject, container: ContainerReport) -> Iterator[Clause]:
+    shown = pod.address, f"spec.containers[{container.name}].image"
+    text = tr(
+        "{image} is probably an image that you built locally. The simulator cannot see the images on your computer",
+        image=container.spec["image"],
+    )
+    advice = tr("Your manifests may be correct. To continue, select “Run as a stand-in”.")
+    yield assumes(text, *shown)._replace(advice=advice)
+    fields = (pod.field_at(*container.path, name) for name in ("image", "imagePullPolicy"))
+    yield fails(missing(pod, container), *shown, fields=fields)
 
 
 def _is_pushed(view: View, container: ContainerReport) -> bool:

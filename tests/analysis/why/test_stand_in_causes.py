@@ -82,6 +82,22 @@ def test_the_stand_in_comes_first_and_nothing_is_to_be_corrected(name):
     assert result.reason.endswith(f"{MAY_CAUSE} {MAY_BE_CORRECT}")
 
 
+@pytest.mark.parametrize("policy", ["IfNotPresent", "Never"])
+def test_a_local_build_is_no_mistake(policy):
+    objects = (workload(name, f"image: '{name}:dev', imagePullPolicy: {policy}") for name in ("shop-api", "ngnix"))
+    view = view_of(play(World(members=1, workers=1), *objects, 40))
+    assert (
+        asked(view, "object/deployments.apps/default/shop-api")[0]
+        .partition("? ")[2]
+        .startswith(
+            "[holds] shop-api:dev is probably an image that you built locally. The simulator cannot see the images on your"
+        )
+    )
+    advice = story_of(view, incident_of(view, "shop-api")).advice
+    assert advice == "Your manifests may be correct. To continue, select “Run as a stand-in”."
+    assert "built locally" not in asked(view, "object/deployments.apps/default/ngnix")[0]
+
+
 def test_a_command_that_uses_nothing_of_the_image_is_the_users_own():
     chain = explanation(view_of(failures()), "exit")
     assert chain.advice == "Correct the command, or provide what it needs."
