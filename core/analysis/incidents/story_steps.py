@@ -150,7 +150,8 @@ def _lost_pods(incident: Incident, service: Subject, explanations: list[list[Ste
 
 def _section(incident: Incident, subject: Subject, answer: Answer) -> Section:
     name, is_title = _name(subject), subject.address == incident.problems[0].subject
-    clauses = [each for each in answer.clauses if not _is_redundant(incident, each)]
+    assumed = [each for each in answer.clauses if each.is_assumption]
+    clauses = [each for each in answer.clauses if not (each.is_assumption or _is_redundant(incident, each))]
     if answer.symptom in (FAILING, SLOW) and (len(clauses) > 1 or is_title) and not answer.clauses[0].mismatch:
         clauses = clauses[1:]  # the title has the figures
         if answer.because.startswith("service/"):  # its queues are then an effect, which the last clause sums up
@@ -164,7 +165,7 @@ def _section(incident: Incident, subject: Subject, answer: Answer) -> Section:
     elif subject.kind == ETCD:
         clauses = [*(each for each in clauses[1:] if each.verdict != Verdict.WAITS), *clauses[:1]]
     is_probing = subject.kind == "pods" and answer.symptom is NOT_READY
-    return Section(name, clauses, () if is_probing else answer.next)
+    return Section(name, [*clauses, *assumed], () if is_probing else answer.next)
 
 
 def _name(subject: Subject) -> str:
@@ -195,7 +196,10 @@ def select_steps(view: ClusterView, sections: list[Section], title: str) -> list
                 text = f"{section.name}: {text}"
             if len(_words(text.lower()) - _words(title.lower())) > 1:  # it adds more than a verb
                 ranks.setdefault(text, (rank, clause._replace(text=text)))
-    kept = sorted(ranks, key=lambda text: ranks[text][0])[:STEPS_MAX]
+    further = [text for text, (_, clause) in ranks.items() if clause.is_assumption][
+        1:
+    ]  # they would displace the effects
+    kept = sorted((text for text in ranks if text not in further), key=lambda text: ranks[text][0])[:STEPS_MAX]
     return assumptions_first(clause for text, (_, clause) in ranks.items() if text in kept)
 
 

@@ -14,6 +14,7 @@ from core.analysis.incidents.undone_work import effect_kind, short_name, unavail
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.calls import pods_in
 from core.analysis.references.model import Field
+from core.analysis.references.stand_in_calls import failing_calls
 from core.analysis.why import failure_reasons, old_ports
 from core.analysis.why.containers import reported
 from core.analysis.why.endpoints import served_services
@@ -24,7 +25,7 @@ from core.kubernetes.proxy.services import service_ports
 from core.lib.kube.controlplane import KUBE_PROXY
 from core.lib.kube.objects import Key, key_of
 from core.lib.kube.pods import is_ready
-from core.lib.language import tr, trn
+from core.lib.language import marked, tr, trn
 from core.linux.network.objects import SLICES, ListedObjects, slices_by_service
 
 CONTROL_PLANE = {Source.CONTROL_PLANE, Source.MEMBER}
@@ -49,13 +50,13 @@ def recovery_text(incident: Incident) -> str:
 
 
 def harm_to_users(view: ClusterView, incident: Incident) -> str:
-    """Report in one sentence how a part that does no work affects users. Empty if it does not, and for other incidents."""
+    """Report how a part that does no work affects users. Empty if it does not, and for other incidents."""
     if not any(unavailability_behind(view, problem) for problem in incident.problems):
         return ""
     services = [each.subject.removeprefix("service/") for each in incident.problems if _is_about_service(each)]
     for service in services:
         if text := requests_text(view, service):
-            return f"{text}."
+            return " ".join([f"{text}.", *_lost_dependency(view, services)])
     served = served_services(view.objects, view.objects.all(SLICES))
     if unserved := [short_name(key) for key in map(Key.parse, services) if key not in served]:
         return tr("Requests to {services} would fail, because no endpoint is ready.", services=short_list(unserved))
@@ -68,6 +69,15 @@ def harm_to_users(view: ClusterView, incident: Incident) -> str:
             "Requests to {services} can fail, because some do not reach a running Pod.", services=short_list(exposed)
         )
     return ""
+
+
+def _lost_dependency(view: ClusterView, services: Iterable[str]) -> list[str]:
+    """Name the failing call of a stand-in at which the failures of these Services begin."""
+    pods = {key: pods_in(view, f"Service/{key}") for key in services}
+    calls = {key: call for key in pods for pod in pods[key] for call in failing_calls(view, pod)}
+    last = (key for key, call in calls.items() if str(call.service) not in calls and str(call.service) in pods)
+    text = marked("{name} cannot reach {other}, which it is assumed to need.")
+    return [tr(text, name=Key.parse(key).name, other=calls[key].service.name) for key in last][:1]
 
 
 def reasons_text(view: ClusterView, incident: Incident) -> str:

@@ -8,6 +8,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.inputs import Inputs, PodSource
 from core.analysis.references.model import Field, Kind, Path, Reference, State
 from core.analysis.references.names import CONFIGMAPS, SECRETS
+from core.analysis.references.stand_in_calls import calls_of, stand_ins_of
 from core.kubernetes.kubelet.environment import source_values
 from core.kubernetes.kubelet.pod.projected import projected_volumes, sources_of
 from core.lib.confidential.secrets import WORD
@@ -31,11 +32,22 @@ NOT_SERVICE = re.compile(r"^[\w-]+-\d+\.(?![\w-]+\.svc\b)|\.svc\b.*")
 FULL_ADDRESS = re.compile(r"(?:^|(?<!\S)(?:-[\w.-]++=|--[\w.-]++ ))(?:\w++://\S+|[\w.-]++:\d+)")
 Setting = tuple[Path, str, str, Field | None]
 ASSUMED = phrase("The Pod's configuration names this Service, so it probably calls it.")
+IN_SETTINGS = phrase("The stand-in is set to call this Service for each request.")
 
 
 def assumed_calls(inputs: Inputs) -> Iterator[Reference]:
-    """Yield the Services of other Pods that each Pod names. A simulated program may not have called them yet."""
-    return host_references(inputs, inputs.pods, is_strict=True)
+    """Yield the Services that each Pod's stand-ins are set to call, or else those of other Pods that it names.
+
+    A simulated program may not have called them yet.
+    """
+    with_settings = {pod.root: pod for pod in inputs.pods if stand_ins_of(inputs.view, pod.pod)}
+    yield from host_references(inputs, (pod for pod in inputs.pods if pod.root not in with_settings), is_strict=True)
+    for pod in with_settings.values():
+        for call in calls_of(inputs.view, pod.pod):
+            if service := inputs.get("services", *call.service):
+                source, found = pod.field(call.path, call.service.name), (Field.of("services", service),)
+                reference = Reference(Kind.HOST, source, call.service.name, found, State.UNKNOWN, is_optional=True)
+                yield reference._replace(is_confidential=call.is_secret, reason=IN_SETTINGS)
 
 
 def host_references(

@@ -40,7 +40,8 @@ def chain_of(found: list[tuple[Subject, Answer]]) -> Chain | None:
     clauses: list[Clause] = []
     steps: list[Next] = []
     for number, (subject, answer) in enumerate(found):
-        is_introduced = clauses and clauses[-1].evidence.subject == subject.address
+        reasons = [each for each in clauses if not each.is_assumption]
+        is_introduced = reasons and reasons[-1].evidence.subject == subject.address
         if number and not is_introduced:
             rest = tuple(one for _, later in found[number:] for one in later.clauses)
             clauses.append(

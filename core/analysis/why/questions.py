@@ -15,6 +15,7 @@ from core.analysis.why import (
     deletion,
     drain,
     endpoints,
+    failing_backends,
     failing_containers,
     floods,
     image,
@@ -47,6 +48,8 @@ from core.analysis.why.answer import Answer
 from core.analysis.why.calls import question as calls
 from core.analysis.why.subjects import APISERVER, ETCD, MEMBER, PACKET, Subject
 from core.analysis.why.view import View
+from core.lib.kube.gateways import GATEWAYS
+from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.storage import CLAIMS
 from core.lib.kube.webhooks import WEBHOOK_CONFIGURATIONS
 
@@ -94,6 +97,8 @@ QUESTIONS = (
     Question("pods left over", ("pods", *rollout.LOOPS), leftovers.why),
     Question("routing out of date", ("services", "pods", *rollout.LOOPS), routing.why),
     Question("route broken", ingress.ROUTES, ingress.why),
+    Question("backend failing", (INGRESSES, GATEWAYS), failing_backends.why),
+    Question("backend failing", ("pods", *rollout.LOOPS), failing_backends.of_caller),
     Question("webhook unavailable", tuple(WEBHOOK_CONFIGURATIONS), webhooks.why),
     Question("autoscaler not scaling", ("horizontalpodautoscalers.autoscaling",), autoscaler.why),
     Question("unknown image", ("pods", "jobs.batch"), unknown_image.why),

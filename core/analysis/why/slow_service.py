@@ -5,7 +5,15 @@ from math import ceil
 
 from core.analysis.references.calls import LOOKUP_REASONS, pods_in
 from core.analysis.references.model import Field
-from core.analysis.why import failure_reasons, kept_connections, request_examples, request_paths, routing, saturation
+from core.analysis.why import (
+    assumed_calls,
+    failure_reasons,
+    kept_connections,
+    request_examples,
+    request_paths,
+    routing,
+    saturation,
+)
 from core.analysis.why.answer import Answer, Clause, Next, answer, fails, holds
 from core.analysis.why.autoscaler import next_check
 from core.analysis.why.calls import logins
@@ -68,7 +76,8 @@ def why(view: View, service: Subject) -> Answer | None:
     elif NO_RUNNING_POD in reasons:
         causes += (each for each in failure_reasons.lost_clauses(view, str(service.key)) if each not in further)
     because = further[0].evidence.subject if further else recorded.because
-    steps = [*causes, *further] or results(view, failures[:1])
+    steps = [*causes, *further] or [*results(view, failures[:1])]
+    steps += assumed_calls.of_failures(view, pods, because) if steps else ()
     found = answer(
         symptom, _figures(view, service, total), *steps, then=() if further else recorded.next, because=because
     )

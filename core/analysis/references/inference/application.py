@@ -182,22 +182,7 @@ class Application:
 
     def variables(self, workload: Workload, container: Obj) -> dict[str, Variable]:
         """Return a container's own variables, without Service links and those whose source is missing."""
-        found: dict[str, Variable] = {}
-        for source in container.get("envFrom") or ():
-            for resource, reference in _references(source, "Ref"):
-                values = self.values(resource, workload.namespace, reference.get("name", ""))
-                prefix = source.get("prefix") or ""
-                for name, value in values.items():
-                    found[prefix + name] = Variable(value, resource == "secrets", is_from_whole_source=True)
-        for each in container.get("env") or ():
-            if each.get("value"):
-                known = {name: variable.value for name, variable in found.items()}
-                found[each["name"]] = Variable(expand(str(each["value"]), known))
-            for resource, reference in _references(each.get("valueFrom") or {}, "KeyRef"):
-                values = self.values(resource, workload.namespace, reference.get("name", ""))
-                if reference.get("key") in values:
-                    found[each["name"]] = Variable(values[reference["key"]], resource == "secrets")
-        return found
+        return container_variables(container, lambda resource, name: self.values(resource, workload.namespace, name))
 
     @cached_property
     def exposed(self) -> set[Service]:
@@ -249,6 +234,26 @@ def runs_stand_in(container: Obj, namespace: str, get: Callable[[str, str, str],
         return is_stand_in_server(resolve(reference)) and not description_for(reference, namespace, get)
     except PullError:
         return False
+
+
+def container_variables(container: Obj, values_of: Callable[[str, str], dict[str, str]]) -> dict[str, Variable]:
+    """Resolve a container's variables. `values_of` returns the data of a ConfigMap or Secret, by resource and name."""
+    found: dict[str, Variable] = {}
+    for source in container.get("envFrom") or ():
+        for resource, reference in _references(source, "Ref"):
+            values = values_of(resource, reference.get("name", ""))
+            prefix = source.get("prefix") or ""
+            for name, value in values.items():
+                found[prefix + name] = Variable(value, resource == "secrets", is_from_whole_source=True)
+    for each in container.get("env") or ():
+        if each.get("value"):
+            known = {name: variable.value for name, variable in found.items()}
+            found[each["name"]] = Variable(expand(str(each["value"]), known))
+        for resource, reference in _references(each.get("valueFrom") or {}, "KeyRef"):
+            values = values_of(resource, reference.get("name", ""))
+            if reference.get("key") in values:
+                found[each["name"]] = Variable(values[reference["key"]], resource == "secrets")
+    return found
 
 
 def _references(source: Obj, suffix: str) -> Iterator[tuple[str, Obj]]:

@@ -7,7 +7,7 @@ from functools import wraps
 
 from core.analysis.readmodel.failure_series import FailureSeries
 from core.analysis.references.calls import LOOKUP_REASONS, NO_RULE, caller_of, pods_in, recent_failures
-from core.analysis.why import endpoints, floods, ingress, target_port
+from core.analysis.why import assumed_calls, endpoints, floods, ingress, target_port
 from core.analysis.why.answer import Answer, Clause, Verdict, answer, fails, holds
 from core.analysis.why.calls import connections, logins, lookups, permissions
 from core.analysis.why.calls.stops import table as stops
@@ -63,9 +63,17 @@ def why(view: View, subject: Subject) -> Answer | None:
     if subject.kind == "services":
         lasting = sorted(each.call for series in view.failure_series.values() for each in series if each.is_lasting)
         calls = (call for call in lasting if service_of(view, call) == str(subject.key))
-        return explain_fully(view, calls)
+        return _with_assumption(view, explain_fully(view, calls))
     pods = [subject.obj] if subject.kind == "pods" else pods_in(view, f"{subject.obj.get('kind')}/{subject.key}")
-    return explain_fully(view, (call for pod in pods for call, _ in lasting_failures(view, pod)))
+    calls = (call for pod in pods for call, _ in lasting_failures(view, pod))
+    return _with_assumption(view, explain_fully(view, calls))
+
+
+def _with_assumption(view: View, found: Answer | None) -> Answer | None:
+    caller = caller_of(view, found.call) if found and found.call and not found.call.is_exec else None
+    if found is None or caller is None:
+        return found
+    return replace(found, clauses=(*found.clauses, *assumed_calls.of_failures(view, [caller])))
 
 
 def explain_call(view: View, call: FailedCall) -> Answer:

@@ -6,7 +6,8 @@ from dataclasses import replace
 from functools import partial
 
 from core.analysis.references.calls import caller_of
-from core.analysis.why.answer import Answer, answer, fails, holds
+from core.analysis.why import assumed_calls
+from core.analysis.why.answer import Answer, Clause, answer, fails, holds
 from core.analysis.why.calls.connections import UNCONNECTED
 from core.analysis.why.calls.logins import SEND_LOGIN
 from core.analysis.why.containers import reported
@@ -117,9 +118,19 @@ def _examine(
     rule = rewrites.at_ingress(request, call, finding) if call.via and finding.blames_request else None
     if finding.blames_request and not (rule or before):
         result = result._replace(advice=tr(ADVICE.get(reason.kind, OTHER_PATH)))
-    assumed = assumptions(request.pod.obj) if reason.kind != ReasonKind.STAND_IN else ()
+    assumed = _assumptions(request)
     clauses = (result, *finding.clauses, *filter(None, [rule]), *assumed)
     return replace(answer(UNCONNECTED, *clauses, because=finding.because), call=call), finding
+
+
+def _assumptions(request: Unserved) -> list[Clause]:
+    """The reason of a stand-in's own response already says that it is one."""
+    reason, pod = request.reason, request.pod.obj
+    if reason.kind == ReasonKind.STAND_IN:
+        return []
+    is_call = reason.kind in (ReasonKind.CALL_FAILED, ReasonKind.CALL_PENDING)
+    of_call = list(assumed_calls.of_host(request.view, pod, reason.about.partition(":")[0])) if is_call else []
+    return of_call or list(assumptions(pod))
 
 
 def _callers(view: View, call: FailedCall, before: tuple[FailedCall, ...]) -> tuple[Obj, ...] | None:

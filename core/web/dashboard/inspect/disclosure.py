@@ -20,7 +20,7 @@ def disclosed_references(
     - A step that hides its cause shows no state, and nothing that an unmet reference has found.
     - An exercise that hides anything shows no calls.
     - A recording has no value of a ConfigMap, and no assumed call, which would reveal a value.
-    - A read-only visitor does not get the contents of a container's files.
+    - A read-only visitor does not get the contents of a container's files, or an assumed call whose host is in a Secret.
     """
     if EXPLANATIONS in view.hidden:
         named = references_of(view, *sorted(BY_NAME.intersection(kinds or Kind)), sources=sources, reads_nodes=False)
@@ -36,7 +36,8 @@ def disclosed_references(
             _without_values(each) if each.is_confidential else each for each in references if each.kind != Kind.HOST
         )
     if view.secret_filter:
-        return tuple(each._replace(actual=None) if each.kind == Kind.MOUNT else each for each in references)
+        shown = (each for each in references if not (each.kind == Kind.HOST and each.is_confidential))
+        return tuple(each._replace(actual=None) if each.kind == Kind.MOUNT else each for each in shown)
     return references
 
 

@@ -1,0 +1,66 @@
+"""The calls that a Pod's stand-ins make, read from their settings. The diagram and *Why?* both use them."""
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from core.analysis.readmodel.cluster_view import ClusterView
+from core.analysis.references.inference.application import container_variables
+from core.analysis.references.model import Path
+from core.kubernetes.kubelet.environment import source_values
+from core.lib.kube.addresses import Address
+from core.lib.kube.objects import Key, Obj, key_of
+from core.lib.kube.pods import workload_of
+from core.lib.kube.stand_ins import CONFIGMAP, NAMESPACE, Call, StandIn, stand_in_of
+from core.linux.network.dns_misses import service_key
+
+
+class AssumedCall(NamedTuple):
+    """A call of a stand-in. `service` need not exist, and `path` is the field of the Pod that decides the address."""
+
+    call: Call
+    address: Address
+    service: Key
+    path: Path
+    is_secret: bool
+
+
+def stand_ins_of(view: ClusterView, pod: Obj) -> dict[int, StandIn]:
+    """Return the settings of a Pod's containers that have some, by the container's index."""
+    configmap = view.objects.get("configmaps", NAMESPACE, CONFIGMAP)
+    containers = enumerate(pod["spec"]["containers"]) if configmap else ()
+    found = ((index, stand_in_of(configmap, workload_of(pod), each["name"])) for index, each in containers)
+    return {index: stand_in for index, stand_in in found if stand_in is not None}
+
+
+def calls_of(view: ClusterView, pod: Obj) -> Iterator[AssumedCall]:
+    """Yield each call that has an address, with the current values of ConfigMaps and Secrets."""
+    view, namespace = view.unfiltered or view, key_of(pod).namespace
+
+    def values(resource: str, name: str) -> dict[str, str]:
+        use = {"name": name, "optional": True}
+        return source_values(resource, use, lambda kind, key: view.objects.get(kind, namespace, key)) or {}
+
+    for index, stand_in in stand_ins_of(view, pod).items():
+        container = pod["spec"]["containers"][index]
+        variables = container_variables(container, values)
+        for call in stand_in.calls:
+            if address := call.address({name: each.value for name, each in variables.items()}):
+                is_secret = any(variables[name].is_secret for name in call.variables if name in variables)
+                path = "spec", "containers", index, *_place(container, call)
+                yield AssumedCall(call, address, service_key(address.host, namespace), path, is_secret)
+
+
+def failing_calls(view: ClusterView, pod: Obj) -> Iterator[AssumedCall]:
+    """Yield the calls that have just failed. An exercise that hides anything has none."""
+    series = () if view.hidden else view.failure_series.get(str(key_of(pod)), ())
+    targets = {each.call.target for each in series if each.is_ongoing and not each.call.is_exec}
+    for each in calls_of(view, pod) if targets else ():
+        if not targets.isdisjoint((each.address.host, str(each.service))):
+            yield each
+
+
+def _place(container: Obj, call: Call) -> Path:
+    for index, entry in enumerate(container.get("env") or ()):
+        if entry["name"] in call.variables[:1]:
+            return "env", index
+    return ("envFrom",) if call.variables and container.get("envFrom") else ("image",)
