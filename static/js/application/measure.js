@@ -52,8 +52,8 @@ export const shapeWidth = ({ pods = [], podNames }) => (pods.length > 6 && !podN
 export const nameOffset = (card) => (card.podNames ? 0 : (card.pods?.length || 1) * shapeWidth(card) + 3);
 
 /** @type {(card: Card) => [string, string]} The bold part of the name, and the rest. */
-export const nameParts = ({ name, workload, suffix }) =>
-  workload && suffix ? [fit(workload, NAME_MAX, 'strong'), afterWorkload(suffix)] : [name, ''];
+export const nameParts = ({ name, workload, suffix, short_names = [] }) =>
+  workload && suffix ? [fit([workload, ...short_names], NAME_MAX, 'strong'), afterWorkload(suffix)] : [name, ''];
 
 /** @type {(marks?: (Mark | null | undefined)[]) => number} */
 export const marksHeight = (marks = []) =>

@@ -15,6 +15,7 @@ import { LINE, TITLE, marksHeight, wrap } from './measure.js';
 
 const [PORT, LEFT, RIGHT, ICON, SLOT] = [12, 31, 8, 17, 19]; // the port's radius, the margins, and two steps
 const [WIDTH_MIN, WIDTH_USERS, ICONS_MAX] = [170, 56, 4];
+const TAG = { padding: 5, height: 17, gap: 4 };
 
 /** @type {(card: Card) => Badge[][]} The badges of each kind, broken ones first. */
 const kindsOf = ({ badges = [] }) =>
@@ -25,6 +26,12 @@ const kindsOf = ({ badges = [] }) =>
 
 /** @param {Card} card */
 const iconsOf = (card) => kindsOf(card).filter(([{ kind }]) => kind !== 'Service');
+
+/** @type {(card: Card) => Badge | undefined} A stand-in is named in a tag, if the title has room for it. */
+const tagOf = ({ badges = [] }) => badges.find(({ kind }) => kind === 'stand-in');
+
+/** @type {(tag?: Badge) => number} */
+const tagWidth = (tag) => (tag ? textWidth(tag.title, 'small') + 2 * TAG.padding + TAG.gap : 0);
 
 /** @type {(card: Card, room: number) => number} */
 const slotsWidth = ({ slots }, room) => (slots ? clamp(room, SLOT, slotCount(slots) * SLOT) : 0);
@@ -41,7 +48,8 @@ const linesOf = (text, room) =>
  */
 export function sized(card, widthMax, [rate, ...problems]) {
   if (card.icon === 'users') return { ...card, size: { width: WIDTH_USERS, height: TITLE } };
-  const title = textWidth(card.name, 'strong') + Math.min(ICONS_MAX, iconsOf(card).length) * ICON;
+  const icons = Math.min(ICONS_MAX, iconsOf(card).length) * ICON;
+  const title = textWidth(card.name, 'strong') + Math.max(icons, tagWidth(tagOf(card)));
   const widthMin = WIDTH_MIN - (card.isFolded ? 2 * ICON : 0);
   const width = Math.min(widthMax, Math.max(widthMin, Math.ceil(LEFT + title + RIGHT + 4)));
   const room = width - LEFT - RIGHT;
@@ -78,7 +86,10 @@ function drawContent(pen, card, width) {
   const [right, room] = [width - RIGHT, width - LEFT - RIGHT];
   const styleOf = (/** @type {string} */ text) =>
     statusStyle((text && text !== card.figures?.[0] && card.tone) || 'mute');
-  const name = fit(card.name, room, 'strong');
+  const names = [card.name, ...(card.short_names ?? [])];
+  const hasRoomForTag = names.some((each) => textWidth(each, 'strong') + tagWidth(tagOf(card)) <= room);
+  const tag = hasRoomForTag ? tagOf(card) : undefined;
+  const name = fit(names, room - tagWidth(tag), 'strong');
   const noteWidth = textWidth(note, styleOf(note));
   const pods = { x: LEFT - 2, y: 24, w: slotsWidth(card, room - noteWidth), h: SLOT - 2 };
   pen.text('name', LEFT, 18, name, 'strong');
@@ -90,15 +101,24 @@ function drawContent(pen, card, width) {
     const place = { x: LEFT, y: TITLE + lines.length * LINE - 2, w: room };
     drawBlock(pen.inside('queue'), { ...mark, text }, place, 0);
   }
-  const above = Math.floor((room - textWidth(name, 'strong')) / ICON);
+  const above = Math.floor((room - textWidth(name, 'strong') - tagWidth(tag)) / ICON);
   const below = slots && !note ? Math.floor((room - pods.w) / ICON) : 0;
-  const icons = iconsOf(card).filter(([{ kind }]) => kind !== card.kind);
-  const standIn = icons.length <= above && below > 3 && icons.flat().find(({ kind }) => kind === 'stand-in')?.title;
-  pen.text('note', right, 37, note || standIn || (slots ? '' : fit(card.kind, room, 'small')), `${styleOf(note)} end`);
+  const icons = iconsOf(card)
+    .filter(([{ kind }]) => kind !== card.kind && kind !== tag?.kind)
+    .sort(([one], [other]) => Number(other === tagOf(card)) - Number(one === tagOf(card)));
+  if (tag) drawTag(pen.inside('tag'), tag, right);
+  pen.text('note', right, 37, note || (slots ? '' : fit(card.kind, room, 'small')), `${styleOf(note)} end`);
   for (const [index, [{ kind, tone }]] of icons.slice(0, above + below).entries()) {
-    const [column, y] = index < above ? [index, 14] : [index - above, 33];
-    drawIcon(pen.inside(`icon-${index}`), kind, { x: right - 14 - column * ICON, y, size: 14 }, tone || 'plain');
+    const [offset, y] = index < above ? [index * ICON + tagWidth(tag), 14] : [(index - above) * ICON, 33];
+    drawIcon(pen.inside(`icon-${index}`), kind, { x: right - 14 - offset, y, size: 14 }, tone || 'plain');
   }
+}
+
+/** @type {(pen: Pen, tag: Badge, right: number) => void} */
+function drawTag(pen, tag, right) {
+  const width = tagWidth(tag) - TAG.gap;
+  pen.rect('area', right - width, 5, width, TAG.height, 6, 'app-tag');
+  pen.text('text', right - TAG.padding, 18, tag.title, 'small mute end');
 }
 
 /** @type {(pen: Pen, card: Card, services: Badge[]) => void} The port opens the panel of the first Service. */

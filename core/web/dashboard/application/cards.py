@@ -17,7 +17,8 @@ from core.web.dashboard.application.containers import stack_heading
 from core.web.dashboard.application.fields import shortened, values_at
 from core.web.dashboard.application.model import Card, Row
 from core.web.dashboard.application.objects import matching, path_of, path_patterns, release_status, subject_of
-from core.web.dashboard.application.status import NAME_MAX, TONES, Statuses, pod_name
+from core.web.dashboard.application.short_names import ShortNames
+from core.web.dashboard.application.status import TONES, Statuses, pod_name
 from core.web.dashboard.marks.model import Slots
 from core.web.dashboard.marks.pods import name_of, replica_of
 from core.web.dashboard.marks.slots import desired_count, replicas
@@ -46,6 +47,7 @@ class Cards:
         self.named_fields: dict[str, list[str]] = {}
         self._stacks: dict[str, list[Address]] = {}
         self._statuses = Statuses(view)
+        self._names = ShortNames(objects)
 
     def __getitem__(self, card_id: str) -> Card:
         return self.by_address[self.addresses[card_id]]
@@ -59,8 +61,11 @@ class Cards:
         row = self.view.registry.find(resource)
         obj = self.objects.get(address)
         name = VOLUME_UID_TAIL.sub("", name) if resource == "persistentvolumes" else name
-        name = pod_name(obj) if obj and resource == "pods" else shortened(name, NAME_MAX)
         card = Card(card_id, shortened(row.kind if row else resource), name, group=namespace)
+        if obj and resource == "pods":
+            card.name = pod_name(obj)
+        else:
+            self._names.name_card(card, (resource, namespace, name))
         card.subjects = [subject_of(address)]
         if obj:
             card.subject, card.object, card.is_open = subject_of(address), path_of(address), card_id in self.opened
@@ -68,7 +73,7 @@ class Cards:
             if resource in WORKLOADS:
                 card.workload, card.suffix = _workload_name(obj)
             if status := release_status(obj):
-                card.icon = "registry"
+                card.icon, card.short_names = "registry", []
                 card.kind, card.name = tr("Helm release"), shortened(address[2].removeprefix("sh.helm.release.v1."))
                 card.status, card.tone = shortened(status), TONES.get(status, "")
         else:
@@ -163,12 +168,16 @@ class Cards:
             card.status = tr("stand-in")
         if len(pods) > SHAPES_MAX:
             card.marks, card.pods = [Slots(card.pods, len(pods))], []
-        kind, _, name = workload_of(self.objects[pods[0]]).split("/", 2)
+        kind, namespace, name = workload_of(self.objects[pods[0]]).split("/", 2)
+        own_name = card.name
         if kind != "Pod":
+            self._names.name_card(card, ("deployments.apps", namespace, name))
             card.kind = trn("Pod of {kind}", "{count} Pods of {kind}", len(pods), kind=shortened(kind))
-        if len(pods) > 1:
-            card.suffix = ""
-            card.name = trn("{count} Pod", "{count} Pods", len(pods)) if kind == "Pod" else shortened(name, NAME_MAX)
+        if len(pods) == 1:
+            card.name = own_name
+        elif kind == "Pod":
+            card.name = trn("{count} Pod", "{count} Pods", len(pods))
+        card.suffix = card.suffix if len(pods) == 1 else ""
 
     def fold_owners(self, references: Sequence[Reference], subjects: Collection[Address]) -> None:
         """Fold an old ReplicaSet into its Deployment, and a workload into the only card that it owns.

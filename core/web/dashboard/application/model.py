@@ -49,6 +49,7 @@ class Card:
     is_subject  whether the focus names it
     icon      its key in `static/js/icons.js`, if that is not `kind`
     workload  the name that decides its color; a Pod is named by this and its `suffix`
+    short_names  ever shorter forms of `name` and `workload`, for a card with less room
     pods      the shapes that replace its icon
     marks     drawn between the title and the rows
     """
@@ -73,6 +74,7 @@ class Card:
     icon: str = ""
     workload: str = ""
     suffix: str = ""
+    short_names: list[str] = field(default_factory=list)
     pods: list[Replica] = field(default_factory=list)
     marks: list[Mark] = field(default_factory=list)
 

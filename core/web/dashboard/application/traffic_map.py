@@ -20,6 +20,7 @@ from core.lib.language import tr, trn
 from core.linux.network.objects import POLICIES
 from core.web.dashboard.application.backends import flows_to_pods
 from core.web.dashboard.application.drawing import grouped
+from core.web.dashboard.application.failing_calls import name_failures
 from core.web.dashboard.application.links import TONES
 from core.web.dashboard.application.model import Document, Edge, WorkloadCard
 from core.web.dashboard.application.objects import is_system, subject_of
@@ -67,6 +68,8 @@ def _map(view: ClusterView, focus: Sequence[str], namespace: str, *, is_recordin
         cards[USERS] = ends[USERS] = WorkloadCard(USERS, tr("Outside"), tr("Users"), "services/", icon="users")
     edges = _named_calls(workloads, by_home, flows) | _add_calls(view, ends, flows)
     edges = {call: edge for call, edge in edges.items() if call[0] != call[1]}
+    if not is_recording:
+        name_failures(view, cards, edges.values())
 
     patterns = [each.partition("#")[0] for each in focus]
     subjects = [

@@ -9,19 +9,20 @@ from core.analysis.references.model import Address, Kind, Reference, State
 from core.analysis.references.names import used_by
 from core.lib.kube.gateways import GATEWAYS
 from core.lib.kube.ingresses import INGRESSES
-from core.lib.kube.objects import controller_of
-from core.lib.kube.pods import workload_of
+from core.lib.kube.objects import Obj, controller_of
+from core.lib.kube.pods import node_of, workload_of
 from core.lib.kube.resources import REGISTRY, WORKLOADS
 from core.lib.kube.unknown_images import unknown_containers
 from core.lib.language import tr
 from core.web.dashboard.application.fields import shortened
 from core.web.dashboard.application.model import Badge, Tone, WorkloadCard
 from core.web.dashboard.application.objects import is_in_feed, is_system, objects_of, subject_of
-from core.web.dashboard.application.status import NAME_MAX, Statuses
+from core.web.dashboard.application.short_names import ShortNames
+from core.web.dashboard.application.status import Statuses
 from core.web.dashboard.application.traffic import RESOURCES
 from core.web.dashboard.inspect.disclosure import disclosed_references
 from core.web.dashboard.marks.model import Slots
-from core.web.dashboard.marks.pods import replica_of
+from core.web.dashboard.marks.pods import is_off, replica_of
 from core.web.dashboard.marks.slots import desired_count
 
 RUNNING = {REGISTRY[resource].kind: resource for resource in ("pods", *WORKLOADS)}
@@ -37,6 +38,11 @@ def address_of_group(group: str) -> Address:
     return GROUPS.get(kind, kind), namespace, name
 
 
+def _stopped_node(view: ClusterView, pods: Iterable[Obj]) -> str:
+    """Return a node that is off and has one of these Pods. An exercise that hides anything gets only the symptom."""
+    return "" if view.hidden else next((node for node in map(node_of, pods) if is_off(view, node)), "")
+
+
 class Workloads:
     """`homes` has the objects whose cards stand for an object, and `members` is the reverse.
 
@@ -48,6 +54,7 @@ class Workloads:
         self.references = disclosed_references(view, *JOINS_TARGET, *JOINS_SOURCE, Kind.HOST, is_recording=is_recording)
         self.homes: dict[Address, set[Address]] = defaultdict(set)
         self.members: dict[Address, set[Address]] = defaultdict(set)
+        self._names = ShortNames(self.objects)
         self._is_limited = is_recording or EXPLANATIONS in view.hidden
         self._broken = {each.source.address for each in self.references if each.is_problem and each.kind != Kind.OWNER}
         for address in self.objects:
@@ -80,7 +87,8 @@ class Workloads:
         members = sorted({home, *self.members.get(home, ())}, key=lambda each: (each[0] != "pods", each != home, each))
         pods = [self.objects[each] for each in members if each[0] == "pods" and each in self.objects]
         own = self._badge(home)
-        card = WorkloadCard(own.subject, own.kind, shortened(home[2], NAME_MAX), own.subject, group=home[1])
+        card = WorkloadCard(own.subject, own.kind, home[2], own.subject, group=home[1])
+        self._names.name_card(card, home)
         named = next((each for each in members if each[0] == "services" and self.home(each) == home), home)
         if named[0] in GROUPS.values():  # the journal's name for it, so that the first call changes no id
             card.id = "/".join([self._badge(named).kind, *named[1:]])
@@ -90,6 +98,8 @@ class Workloads:
             card.badges.append(Badge("stand-in", tr("stand-in")))
         status, tone = min(map(self._status, members), key=lambda each: SEVERITY[each[1]])
         card.status, card.tone = (status, tone) if tone in ("bad", "wait") else self._status(home)
+        if card.tone == "bad" and (node := _stopped_node(self.view, pods)):
+            card.status = tr("{node} is off", node=shortened(node))
         if home[0] in RUNNING.values() and home in self.objects:
             count = 0 if card.tone == "gone" else desired_count(self.view, self.objects[home])
             card.workload, card.slots = home[2], Slots([replica_of(self.view, pod) for pod in pods], count)
