@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.analysis.references.inference.application import container_variables
+from core.analysis.references.inference.application import container_variables, runs_stand_in
 from core.analysis.references.model import Path
 from core.kubernetes.kubelet.environment import source_values
 from core.lib.kube.addresses import Address
@@ -25,11 +25,15 @@ class AssumedCall(NamedTuple):
 
 
 def stand_ins_of(view: ClusterView, pod: Obj) -> dict[int, StandIn]:
-    """Return the settings of a Pod's containers that have some, by the container's index."""
+    """Return the settings of a Pod's stand-ins, by the container's index. A described image ignores its settings."""
     configmap = view.objects.get("configmaps", NAMESPACE, CONFIGMAP)
     containers = enumerate(pod["spec"]["containers"]) if configmap else ()
-    found = ((index, stand_in_of(configmap, workload_of(pod), each["name"])) for index, each in containers)
-    return {index: stand_in for index, stand_in in found if stand_in is not None}
+    found = {}
+    for index, container in containers:
+        stand_in = stand_in_of(configmap, workload_of(pod), container["name"])
+        if stand_in is not None and runs_stand_in(container, key_of(pod).namespace, view.objects.get):
+            found[index] = stand_in
+    return found
 
 
 def calls_of(view: ClusterView, pod: Obj) -> Iterator[AssumedCall]:

@@ -31,7 +31,7 @@ class ShortNames:
         card.name = next(fitting, "") or shortened([name, *card.short_names][-1], NAME_MAX)
 
     def _forms(self, address: Address) -> Iterator[str]:
-        """Yield ever shorter forms, while they still differ from the same form of every other name."""
+        """Yield ever shorter forms, while they still differ from the forms that other names can have."""
         words, group = address[2].split("-"), _group_of(address)
         names = [name for _, _, name in self._groups.get(group, ())]
         if group not in self._counts:
@@ -42,7 +42,8 @@ class ShortNames:
         omitted: set[str] = set()
         for word in sorted(dict.fromkeys(common), key=lambda each: (each not in KIND_WORDS, -counts[each])):
             form = _without(address[2], omitted | {word})
-            if form != "…" and all(_without(each, omitted | {word}) != form for each in names if each != address[2]):
+            others = (each for each in names if each != address[2])
+            if form != "…" and all(_without(each, omitted | KIND_WORDS | {word}) != form for each in others):
                 omitted.add(word)
                 yield form
 
