@@ -15,12 +15,13 @@ COLORS = {
     "brown": "#7a5230",
     "blue": "#1d5fd1",
     "green": "#18753c",
-    "purple": "#7339c9",
-    "orange": "#b45309",
     "teal": "#0b7080",
+    "orange": "#b45309",
+    "purple": "#7339c9",
     "pink": "#b0278c",
+    "gray": "#4b5870",
 }
-"""Each has a contrast of at least 4.5 with white. Red is only for errors."""
+"""Each has a contrast of at least 4.5 with white. Red is only for errors. In this order, 1.0 is blue and 2.0 is green."""
 ERROR_COLOR = "#c01c28"
 TEXT_MAX, ITEMS_MAX, LONG_TITLE = 300, 8, 18
 VERSION_NUMBERS = re.compile(r"v?(\d{1,9})(?:\.(\d{1,9}))?(?:\.(\d{1,9}))?", re.ASCII)
@@ -28,7 +29,7 @@ POD_SUFFIX = re.compile(r"(.*-)([a-z0-9]{1,5})")
 
 STYLE = """
 *{box-sizing:border-box;margin:0;padding:0}
-html{color-scheme:light dark;font:clamp(13px,min(4vw,4.7vh),40px)/1.3 system-ui,sans-serif}
+html{color-scheme:light dark;font:clamp(15px,min(4.6vw,4.6vh),40px)/1.3 system-ui,sans-serif}
 body{display:flex;flex-direction:column;min-height:100vh;overflow-wrap:anywhere;
 background:light-dark(#fff,#191c22);color:light-dark(#1c2029,#f0f2f6)}
 body>*{padding-inline:1.2rem}
@@ -42,7 +43,7 @@ main{display:grid;gap:.4rem;padding-top:.7rem}
 main:empty{display:none}
 ul{display:flex;flex-wrap:wrap;gap:.4rem;list-style:none}
 li{padding:.3rem .7rem;border-radius:.5rem;background:light-dark(#eef0f4,#2a2f39)}
-h2,dt,footer,.hint{font-size:.75rem;font-weight:400;color:light-dark(#525a68,#aeb5c2)}
+h2,dt,footer,.hint{font-size:.8rem;font-weight:400;color:light-dark(#525a68,#aeb5c2)}
 .problem{color:light-dark(#a3121d,#ff9ba1);font-size:.9rem}
 dl{display:flex;gap:1.5rem;padding-block:.7rem}
 dl div:first-child{flex:none;max-width:45%}
@@ -84,7 +85,7 @@ def color_of(version: str) -> str:
     """Return the color of a version, or of any other text. Consecutive versions get different colors."""
     if found := VERSION_NUMBERS.match(version):
         major, minor, patch = (int(number or 0) for number in found.groups())
-        index = major + 2 * minor + 3 * patch
+        index = major + 3 * minor + 5 * patch
     else:
         index = crc32(version.encode(errors="replace"))
     return list(COLORS)[index % len(COLORS)]

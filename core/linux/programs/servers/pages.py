@@ -7,7 +7,7 @@ that it is simulated. Those sentences follow `Accept-Language`; what the applica
 An image's `page` (docs/reference/images.md) is data, in the catalog or in a description. `page_html.py` draws it.
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
@@ -68,15 +68,15 @@ def is_own_index(system: System, request: Request, response: Response) -> bool:
     return any(path in layer.tree and layer.tree[path].data == response.body for layer in system.spec.published_layers)
 
 
-def for_stand_in(system: System, request: Request, response: Response, needs: Sequence[str]) -> Response:
-    """Say that this is a stand-in, and list the servers that it `needs`."""
+def for_stand_in(system: System, request: Request, response: Response) -> Response:
+    """Say that this is a stand-in, and list the servers that it needs."""
 
     def build() -> Page:
         text = tr("The request has reached your container. Its own code does not run here.")
         page = page_of(system, request, system.spec.application.get("page", {}), text)
         note = tr("Simulated page. A stand-in runs in place of {image}.", image=_image(system))
         page = replace(page, badge=tr("Stand-in"), note=note)
-        if needs:
+        if needs := dict.fromkeys(_needs_of(system)):
             return replace(page, caption=tr("It needs"), items=tuple(map(to_text, needs)))
         return page if page.items else replace(page, caption=tr("It needs no other server."))
 
@@ -96,6 +96,16 @@ def page_of(system: System, request: Request, keys: Keys, text: str = "") -> Pag
         items=tuple(map(filled, keys.get("items", ()))),
         color=keys.get("color", ""),
     )
+
+
+def _needs_of(system: System) -> Iterator[str]:
+    """Yield the address of each server that a stand-in calls, without any login in its variable."""
+    application = system.spec.application
+    for call in application.get("stand_in_calls", ()):
+        if address := call.address(system.env):
+            yield f"{address.host}:{address.port}"
+    if "database" in application and (host := system.env.get(application["database"]["host"])):
+        yield host
 
 
 def _error_page(page: Page, response: Response) -> Page:

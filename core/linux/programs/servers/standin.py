@@ -12,7 +12,17 @@ from core.linux.kernel.calls.processes import CONTAINER, KUBELET
 from core.linux.kernel.errors import Errno, SystemCallError
 from core.linux.programs.assumptions import is_deliberately_wrong, is_unknown_image, report
 from core.linux.programs.http import HttpError, Request, Response
-from core.linux.programs.servers import INTERPRETERS, OWN_BINARY, STAND_IN, calls, described, listening, logins, web
+from core.linux.programs.servers import (
+    INTERPRETERS,
+    OWN_BINARY,
+    STAND_IN,
+    calls,
+    described,
+    listening,
+    logins,
+    pages,
+    web,
+)
 from core.linux.programs.servers.entrypoints import refuse
 from core.linux.programs.servers.lifecycle import is_running, log
 from core.linux.programs.shell.lookahead import is_in_middle_of_script
@@ -132,7 +142,7 @@ def connection(system: System) -> None:
         if database and request.path.endswith(("/", ".php")) and (failure := logins.database_failure(system, database)):
             body, status, cause = database["error"], 500, failure
         failed_call = _make_calls(system, request) if status == 200 and not is_grpc else None
-        response = failed_call or web.text(body, status, cause=cause)
+        response = pages.for_stand_in(system, request, failed_call or web.text(body, status, cause=cause))
         web.send(system, request, response)
         log(system, f"{request.method} {request.target} {response.status}", 1)
 
@@ -149,7 +159,7 @@ def _make_calls(system: System, request: Request) -> Response | None:
 
 def _calls_for(system: System, request: Request) -> list[dict[str, Any]]:
     """A probe makes no calls. The real endpoint may not either, and a guess must not restart the container."""
-    if request.header("User-Agent").startswith("kube-probe/") or system.serves_kubelet():
+    if web.is_probe(request) or system.serves_kubelet():
         return []
     given = []
     for call in system.spec.application["stand_in_calls"]:

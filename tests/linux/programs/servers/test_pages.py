@@ -6,6 +6,7 @@ from html.parser import HTMLParser
 import pytest
 
 from core.kubernetes.runtime.descriptions.parser import parse
+from core.lib.kube import stand_ins
 from core.linux.kernel.encoding import from_text, to_text
 from core.linux.kernel.errors import Signal
 from core.linux.programs.servers.page_html import ERROR_COLOR, color_of
@@ -57,6 +58,8 @@ def described(description, tag="1.0", **config):
         (f"{HELLO}:2.0", (), 8080, "Hello, world!", "Hello, world!\nVersion: 2.0.0\nHostname: pod-0\n"),
         ("jocatalin/kubernetes-bootcamp:v2", (), 8080, "bootcamp!", "Hello Kubernetes bootcamp! | Running on: pod-0"),
         ("hashicorp/http-echo:1.0", ("-text=Grüße",), 5678, "Grüße", from_text("Grüße\n")),
+        ("ghost:5", (), 2368, "My blog", "cluster-viz: ghost of the image docker.io/library/ghost:5 is not simulated"),
+        ("own/app:dev", (), 8000, "Stand-in app", "cluster-viz: app of the image docker.io/own/app:dev is not"),
     ],
 )
 def test_only_a_browser_gets_the_page(image, args, port, title, plain):
@@ -126,12 +129,34 @@ def test_the_error_page_names_the_failed_call_without_its_password():
     assert "secret" not in page.html
 
 
+def test_a_stand_in_lists_what_it_needs_and_names_the_failed_call():
+    node = Node()
+    database = node.start("redis")
+    settings = stand_ins.to_text(stand_ins.StandIn(calls=(stand_ins.Call("tcp://$CACHE_URL"),)))
+    env = {"CACHE_URL": f"redis://me:secret@{database.address}:6379"}
+    server = node.start("own/api:dev", ports=(80,), env=env, stand_in=settings)
+    working = load(server)
+    assert f"It needs {database.address}:6379 Version dev" in working.text
+    assert "A stand-in runs in place of api:dev." in working.text
+    signal(database, Signal.KILL)
+    failing = load(server)
+    assert f"api · Stand-in 500 Internal Server Error The call to {database.address}:6379 failed." in failing.text
+    assert "secret" not in working.html + failing.html
+    assert "It needs no other server." in load(node.start("own/api:dev", ports=(80,))).text
+
+
 def test_variables_and_requests_stay_text():
     server = described(
         'responses = [{ page = { title = "$A", text = "$user_agent", items = ["$A"] } }]', env={"A": MARKUP}
     )
     assert load(server, User_Agent=MARKUP).text.count(MARKUP) == 4
     assert MARKUP in load(Node().start("hashicorp/http-echo", args=(f"-text={MARKUP}",)), port=5678).text
+
+
+def test_the_notes_of_the_simulator_follow_the_language_of_the_browser():
+    page = load(Node().start("nginx"), Accept_Language="fr, de-DE;q=0.9, en;q=0.8")
+    assert "Simulierte Seite" in page.text
+    assert "Welcome to nginx!" in page.text
 
 
 @pytest.fixture
