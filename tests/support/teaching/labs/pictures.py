@@ -30,6 +30,7 @@ const layouts = cases.map(([graph, pane, highlight]) => layOut(withPodNames(grap
 console.log(JSON.stringify(layouts.map(({{ fits, folding }}) => [fits, folding])));
 """
 WIDE, NARROW = {"width": 930, "height": 270}, {"width": 544, "height": 525}
+BESIDE_BROWSER = {"width": 656, "height": 306}
 BESIDE_EDITOR = {
     "basics-configuration": ("mount", "sub-path"),
     "apps-gateways": ("https",),
@@ -147,6 +148,8 @@ class Pictures:
             return
         cases = [(key, WIDE) for key in self.documents]
         cases += [(key, NARROW) for key in self.documents if key[0] in BESIDE_EDITOR.get(self.lab, ())]
+        browsing = {step.id for step in self.steps.values() if step.presentation.browse}
+        cases += [(key, BESIDE_BROWSER) for key in self.documents if key[0] in browsing]
         highlights = {step.id: step.presentation.highlight for step in self.steps.values()}
         documents = json.dumps([(asdict(self.documents[key]), pane, highlights.get(key[0], ())) for key, pane in cases])
         output = subprocess.check_output(["node", "--input-type=module", "-e", MEASURE], input=documents, text=True)
