@@ -101,15 +101,22 @@ class Placeholders:
     def _replace_arguments(self, value: Any) -> None:
         """Only the arguments before it can show that a common word, such as `admin`, is a password."""
         if isinstance(value, dict):
-            line = ""
-            for arguments in (value[field] for field in COMMAND_FIELDS if isinstance(value.get(field), list)):
-                for index, word in enumerate(map(str, arguments)):
-                    start, line = len(line) + 1, f"{line} {word}"
-                    if self._filter.is_public(word) and any(span.start == start for span in self._filter.find(line)):
-                        arguments[index] = self._placeholder(word)
+            self._replace_in_command([value[field] for field in COMMAND_FIELDS if isinstance(value.get(field), list)])
             value = list(value.values())
         for part in value if isinstance(value, list) else ():
             self._replace_arguments(part)
+
+    def _replace_in_command(self, lists: list[list[Any]]) -> None:
+        """A password ends its argument. It can follow a flag there, as in `-proot`."""
+        line = "".join(f" {word}" for arguments in lists for word in arguments)
+        by_end = {span.end: line[span.start : span.end] for span in self._filter.find(line)}
+        end = 0
+        for arguments in lists:
+            for index, word in enumerate(map(str, arguments)):
+                end += 1 + len(word)
+                password = by_end.get(end, "")
+                if self._filter.is_public(password) and word.endswith(password):
+                    arguments[index] = word.removesuffix(password) + self._placeholder(password)
 
     def _key(self, key: str) -> str:
         """Replace a Secret's key as in the references to it."""

@@ -14,7 +14,7 @@ from core.kubernetes.runtime.descriptions.configmaps import LAB, shared_configma
 from core.lib.kube.registry import BUILT_IN
 from core.lib.kube.stand_ins import configmaps_of
 from core.lib.language import noted
-from core.teaching.applications import add_ons
+from core.teaching.applications import add_ons, unknowns
 from core.terminal.kubectl.cli.kustomize.items import all_maps
 
 WORKERS, ZONES = 3, 3
@@ -31,6 +31,7 @@ class ImportPlan:
     nodes: Nodes
     add_ons: list[Assumption]
     not_simulated: list[Assumption]
+    web_directories: list[str]  # on each node
 
 
 def plan_import(manifests: Manifests, now: float) -> ImportPlan:
@@ -48,9 +49,11 @@ def plan_import(manifests: Manifests, now: float) -> ImportPlan:
     add_ons.add_certificates(plan, now)
     add_ons.label_controller_namespace(plan)
     nodes = supply(plan, _options_for(plan))
+    unknowns.add_required_variables(plan)
+    unknowns.use_directories(plan)
     _add_images(plan, manifests)
     notes = [each.note(NOT_SIMULATED.format(object=each.title)) for each in not_simulated]
-    return ImportPlan(plan, nodes, add_on_notes, notes)
+    return ImportPlan(plan, nodes, add_on_notes, notes, unknowns.web_directories(plan))
 
 
 def _needs_operator(document: Document) -> bool:

@@ -99,8 +99,8 @@ class AddressKeepingPlaceholders(Placeholders):
 
 def without_secret_values(manifests: Manifests, now: float) -> Manifests:
     """Return the manifests with placeholders, and without the bytes of their files. New certificates begin at `now`."""
-    releases = [each for each in manifests.documents if _is_secret(each) and each.obj.get("type") == HELM_RELEASE]
-    documents = [_without_last_applied(each) for each in manifests.documents if each not in releases]
+    releases = list(filter(_is_release, manifests.documents))
+    documents = [_without_last_applied(each) for each in manifests.documents if not _is_release(each)]
     placeholders = _placeholders_for(documents)
     kept: list[Document] = []
     notes, invalid = list(manifests.assumptions), list(manifests.invalid)
@@ -145,6 +145,10 @@ def new_certificate(name: str, seed: str, now: float) -> pki.Pair:
 def _is_secret(document: Document) -> bool:
     """A misspelled kind or API version makes a Secret invalid, but no less confidential."""
     return document.kind.lower() in ("secret", "secrets")
+
+
+def _is_release(document: Document) -> bool:
+    return _is_secret(document) and document.obj.get("type") == HELM_RELEASE
 
 
 def _without_last_applied(document: Document) -> Document:

@@ -1,7 +1,9 @@
 """The job of an import: creates the objects on a cluster in virtual time, within the limits of a link."""
 
+import shlex
 from collections.abc import Iterator
 from dataclasses import replace
+from itertools import product
 
 from core.analysis.resilience.baseline.applying import located
 from core.analysis.resilience.baseline.nodes import ORDINARY
@@ -31,6 +33,7 @@ from core.terminal.kubectl.manifest.resources import requests_for, row_of
 
 IMMUTABLE_KINDS = ("StorageClass", "IngressClass", "CSIDriver")
 TRAFFIC_SECONDS = 5
+PAGE = "cluster-viz: this page stands in for the files on your machine."
 
 STARTING_NODES = noted("Starting the nodes")
 STARTING_PODS = noted("Starting the Pods")
@@ -65,6 +68,7 @@ def _steps(manifests: Manifests, start: float) -> Iterator[str | Checkpoint]:
     with LimitedCluster.create(beginning, DEFAULTS["seed"], start) as cluster:
         cluster.run(NODES_READY)
         nodes.start(cluster)
+        _write_pages(cluster, nodes.names, planned.web_directories)
         cluster.driver.limits = ScriptLimits(cluster.host.server.cache, nodes.count)
         yield noted_n("Creating {count} object", "Creating {count} objects", len(plan.documents))
         _create(cluster, plan)
@@ -81,6 +85,12 @@ def _steps(manifests: Manifests, start: float) -> Iterator[str | Checkpoint]:
             raise ScriptFailed(errors[0].message)
         cluster.save()
         yield take(cluster.cluster, now=cluster.now())
+
+
+def _write_pages(cluster: LimitedCluster, nodes: list[str], directories: list[str]) -> None:
+    for node, directory in product(nodes, map(shlex.quote, directories)):
+        command = f"sudo mkdir -p {directory}; echo '{PAGE}' | sudo tee {directory}/index.html"
+        cluster.shell(f"ssh {node} {shlex.quote(command)}")
 
 
 def _create(cluster: LimitedCluster, plan: Plan) -> None:

@@ -48,6 +48,26 @@ kind: NetworkPolicy
 metadata: {name: only-ingress}
 spec: {podSelector: {}, ingress: [{from: [{namespaceSelector: {matchLabels: {name: ingress-nginx}}}]}]}
 """
+FROM_A_LAPTOP = """\
+apiVersion: v1
+kind: Pod
+metadata: {name: site}
+spec:
+  containers:
+    - {name: web, image: "nginx:1.27", volumeMounts: [{name: site, mountPath: /usr/share/nginx/html}]}
+    - name: db
+      image: postgres:16
+      envFrom: [{secretRef: {name: login}}]
+      volumeMounts: [{name: data, mountPath: /var/lib/postgresql/data}]
+  volumes:
+    - {name: site, hostPath: {path: /home/me/site, type: Directory}}
+    - {name: data, persistentVolumeClaim: {claimName: data}}
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data}
+spec: {storageClassName: manual, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+"""
 JOB = """\
 apiVersion: batch/v1
 kind: Job
@@ -144,6 +164,14 @@ def test_what_the_authors_platform_provides_causes_no_failure():
     web = web.replace("replicas: 2", "replicas: 1")
     with imported({"all.yaml": web + INGRESS.replace("name: api", "name: web") + POLICY}) as cluster:
         assert (outcomes(cluster), stories(cluster)) == (SUCCESS, [])
+
+
+def test_what_only_the_authors_machine_has_causes_no_failure():
+    """The Secret is in no repository, the class is that of a laptop, and so is the directory of the website."""
+    with imported({"all.yaml": FROM_A_LAPTOP + workload("web", "nginx:1.27", 80, service="type: NodePort")}) as cluster:
+        assert any("/home/me/site" in each and "placeholder page" in each for each in sentences(cluster))
+        assert (outcomes(cluster), stories(cluster)) == (SUCCESS, [])
+        assert "stands in" in cluster.shell("kubectl exec site -- curl -s localhost").output
 
 
 def test_a_route_gets_the_gateway_api_and_its_gateway():

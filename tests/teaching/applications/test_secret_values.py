@@ -67,6 +67,15 @@ def test_only_the_addresses_of_services_stay():
     assert result["password"].startswith("secret")
 
 
+def test_a_common_word_is_replaced_where_a_command_gives_it_as_a_password():
+    container = {"name": "db", "image": "mysql:8", "command": ["mysql", "-uroot", "-proot"]}
+    pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "db"}, "spec": {"containers": [container]}}
+    text = yaml.dump_all([secret("login", stringData={"password": "root"}), pod])
+    login, pod = (each.obj for each in without_secret_values(read_files({"a.yaml": text.encode()}), START).documents)
+    password = b64decode(login["data"]["password"]).decode()
+    assert pod["spec"]["containers"][0]["command"] == ["mysql", "-uroot", f"-p{password}"] != container["command"]
+
+
 def test_a_certificate_is_replaced_by_one_for_the_same_host():
     result = replaced(**{"tls.crt": PAIR.certificate, "tls.key": PAIR.key})
     assert pki.check_pair(result["tls.crt"], result["tls.key"]).profile.hosts == ("shop.example",)
