@@ -13,7 +13,7 @@ from core.lib.kube import gateways, ingresses
 from core.lib.kube.hostpaths import LOCAL_PATH
 from core.lib.kube.objects import Obj
 from core.lib.kube.storage import WAITS_FOR_CONSUMER
-from core.lib.kube.wellknown import IS_DEFAULT_CLASS, NAMESPACE_NAME
+from core.lib.kube.wellknown import IS_DEFAULT_CLASS, NAMESPACE_NAME, TLS_SECRET
 from core.lib.language import noted
 from core.teaching.applications.secret_values import new_certificate
 from core.terminal.kubectl.cli.kustomize.items import maps_at
@@ -153,7 +153,7 @@ def add_certificates(plan: Plan, now: float) -> None:
         if plan.find("Secret", name, user.namespace) or not may_supply(plan, user, path, needed, used):
             continue
         pair = new_certificate(host, needed.key, now)
-        fields = {"type": "kubernetes.io/tls", "stringData": {"tls.crt": pair.certificate, "tls.key": pair.key}}
+        fields = {"type": TLS_SECRET, "stringData": {"tls.crt": pair.certificate, "tls.key": pair.key}}
         cause = plan.assume(user, path, NEW_CERTIFICATE, name=name)
         plan.add(cause, "v1", "Secret", {"name": name, "namespace": user.namespace}, **fields)
 

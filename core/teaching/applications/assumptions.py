@@ -15,6 +15,7 @@ from core.lib.kube.resources import WORKLOADS
 from core.lib.kube.stand_ins import Call
 from core.lib.language import noted, noted_n
 from core.models import Cluster
+from core.teaching.applications.entry_points import host_of_users
 from core.teaching.applications.notes import CONFIGMAP, NAMESPACE, ImportAssumption, ImportNotes, Kind, Target
 from core.teaching.applications.recording import content_digest
 from core.teaching.applications.stand_ins import StandInContainer, stand_in_containers
@@ -110,8 +111,7 @@ def _of_users(view: ClusterView, namespaces: tuple[str, ...]) -> Iterator[Import
         kind = view.registry.by_name[resource].kind
         for obj in (each for namespace in namespaces for each in view.objects.all(resource, namespace)):
             if groups := users.users_of(obj):
-                rules = obj["spec"].get("rules") if resource == INGRESSES else None
-                host = next(iter(rules or ()), {}).get("host", "")
+                host = host_of_users(obj) if resource == INGRESSES else ""
                 text = noted_n(
                     "Users send {count} request per second to {kind} {name}: {verbatim}",
                     "Users send {count} requests per second to {kind} {name}: {verbatim}",

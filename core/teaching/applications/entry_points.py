@@ -99,7 +99,7 @@ class Application:
 
     def _routes_of(self, ingress: Obj) -> tuple[list[tuple[Key, str]], list[tuple[Key, str]]]:
         """Return the backends and paths of the first host, for which the users of an Ingress ask, and then the others."""
-        first_host = next(iter(ingress["spec"].get("rules") or ()), {}).get("host", "")
+        first_host = host_of_users(ingress)
         is_rewritten = REWRITE_TARGET in annotations_of(ingress)
         own, others = [], []
         for route, backend in service_backends(ingress):
@@ -186,6 +186,12 @@ class Application:
     def _has_policy(self, key: Key) -> bool:
         """Its author has not exposed this Service, so a NetworkPolicy may rightly refuse users."""
         return bool(self.view.objects.all(POLICIES, key.namespace))
+
+
+def host_of_users(ingress: Obj) -> str:
+    """Return the host for which the users of an Ingress ask: that of its first rule, if any."""
+    rules = ingress["spec"].get("rules")
+    return str(rules[0].get("host", "")) if rules else ""
 
 
 def example_of(pattern: str) -> str:

@@ -9,7 +9,7 @@ pytestmark = pytest.mark.quick
 
 def test_reference_lists_actions_and_their_arguments():
     reference = cli.as_reference()
-    assert "`./manage.py cluster import FILE [--as NAME]`" in reference
+    assert "`./manage.py cluster import PATH… [--as NAME]`" in reference
     assert "`./manage.py lab compare FILE FILE`" in reference
     assert "`./manage.py lab check [LAB…]`" in reference
     assert "| `--json` | print JSON, for scripts |" in reference
