@@ -14,7 +14,7 @@ from ipaddress import IPv4Address, IPv6Address, ip_address
 from django.conf import settings
 from django.http.request import split_domain_port
 
-from core.lib.instance.public import Origin
+from core.lib.kube.origins import Origin
 from core.web.dashboard.socket_guard import Application, Receive, Scope, Send
 
 FORWARDING_PREFIXES = (b"x-forwarded", b"x-original-", b"x-envoy-", b"tailscale-")

@@ -13,6 +13,7 @@ from pathlib import Path
 from urllib.parse import urlsplit
 
 from core.lib.instance.environment import port, refuse
+from core.lib.kube.origins import DEFAULT_PORTS, Origin
 
 FILE = "public.json"
 URL, HOSTS = "CLUSTER_VIZ_PUBLIC_URL", "CLUSTER_VIZ_HOSTS"
@@ -22,25 +23,7 @@ VARIABLES = (URL, HOSTS, API_PORT, PROXIES, EMBED_ORIGINS)
 NONE = "none"
 """Clears the recorded value of a variable. As the public URL, it clears all of them."""
 
-DEFAULT_PORTS = {"http": 80, "https": 443}
 HOST_NAME = re.compile(r"[a-z0-9-]{1,63}(\.[a-z0-9-]{1,63})*")
-
-
-@dataclass(frozen=True, slots=True)
-class Origin:
-    """Scheme, host and port as a browser writes them: lower case, an IPv6 address in brackets, no default port."""
-
-    scheme: str
-    host: str
-    port: int
-
-    @property
-    def authority(self) -> str:
-        """The value of the Host header."""
-        return self.host if self.port == DEFAULT_PORTS[self.scheme] else f"{self.host}:{self.port}"
-
-    def __str__(self) -> str:
-        return f"{self.scheme}://{self.authority}"
 
 
 @dataclass(frozen=True, slots=True)

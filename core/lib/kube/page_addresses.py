@@ -4,8 +4,9 @@ import re
 from typing import NamedTuple
 from urllib.parse import quote, urljoin, urlsplit
 
+from core.lib.kube.origins import DEFAULT_PORTS, Origin
+
 ADDRESS_MAX = 2000  # characters
-DEFAULT_PORTS = {"http": 80, "https": 443}
 HOST = re.compile(r"[a-z0-9_]([a-z0-9_.-]{0,251}[a-z0-9])?")
 SCHEME = re.compile(r"[a-z][a-z0-9+.-]*://", re.IGNORECASE)
 KEPT_IN_TARGET = "!$%&'()*+,/:;=?@[]~"
@@ -25,14 +26,14 @@ class PageAddress(NamedTuple):
         return self.given_port or DEFAULT_PORTS[self.scheme]
 
     @property
-    def authority(self) -> str:
-        """The value of the Host header."""
-        return self.host if self.port == DEFAULT_PORTS[self.scheme] else f"{self.host}:{self.port}"
+    def origin(self) -> Origin:
+        """The address without its target."""
+        return Origin(self.scheme, self.host, self.port)
 
     @property
     def url(self) -> str:
         """The whole address."""
-        return f"{self.scheme}://{self.authority}{self.target}"
+        return f"{self.origin}{self.target}"
 
     @property
     def short(self) -> str:

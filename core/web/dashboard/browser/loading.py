@@ -85,7 +85,7 @@ def _redirect_of(load: Load) -> PageAddress | None:
 def _request(address: PageAddress, objects: Objects, send: Send, seed: int, language: str) -> Load:
     if (destination := destination_of(address, objects)) is None:
         return Load(address, Problem.NAME_NOT_FOUND)
-    headers = (("Host", address.authority), *HEADERS, ("Accept-Language", language), ("Connection", "close"))
+    headers = (("Host", address.origin.authority), *HEADERS, ("Accept-Language", language), ("Connection", "close"))
     tls = address.host if address.scheme == "https" else None
     message = Request("GET", address.target, headers).encode()
     reply = send(Preview(destination.address, destination.port, tls, message, seed))

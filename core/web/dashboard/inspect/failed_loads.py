@@ -27,7 +27,7 @@ def failed_load(view: ClusterView, subject: str) -> Panel:
     try:
         time, *rows = signing.loads(subject, salt=_salt(view))
     except signing.BadSignature:
-        raise NothingThere(tr("this link does not point to a panel")) from None
+        raise NothingThere(tr("this link is damaged, or belongs to another cluster")) from None
     failures = [Failure(FailedCall(*row), seq=0, age=max(view.now - time, 0)) for row in rows]
     chains = [explain_failure(view, failure) for failure in failures]
     clauses = {clause.text: clause for chain in chains for clause in chain.clauses}

@@ -51,7 +51,7 @@ def test_without_its_database_the_page_fails_and_why_names_it(shop):
         panel = unescape(Client().get(f"/clusters/{shop.cluster.name}/inspect/{why}").text)
         assert "Your request failed" in panel
         assert named in panel
-    assert "does not point to a panel" in Client().get(f"/clusters/{shop.cluster.name}/inspect/{why}x").text
+    assert "link is damaged" in Client().get(f"/clusters/{shop.cluster.name}/inspect/{why}x").text
 
 
 def test_a_long_response_is_cut(shop):
