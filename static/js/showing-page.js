@@ -95,9 +95,9 @@ function resetPanes(layout, browse) {
   if (arranged.act && !isScriptedPanel()) location.hash = opened = '';
 }
 
-/** Load a scene's page once. `scene` is empty until the scene has ended. */
+/** Load a scene's page once, from the same Pod in every run. `scene` is empty until the scene has ended. */
 function loadScenePage(scene, address) {
-  const detail = { name: 'browser', passive: true, address };
+  const detail = { name: 'browser', passive: true, address, seed: scene };
   if (scene && scene !== loadedScene && address) document.dispatchEvent(new CustomEvent('pane:open', { detail }));
   loadedScene = scene;
 }

@@ -149,11 +149,6 @@ class Script:
         commands = [[(action.typed, action.given) for action in act.actions] for act in self.acts]
         return sha256(f"{EDITION_SALT}{commands}".encode()).hexdigest()[:16]
 
-    @property
-    def shows_pages(self) -> bool:
-        """Whether a scene opens the Browser pane."""
-        return any(act.arguments("browse") for act in self.acts)
-
     def speed_before(self, scene: int) -> float:
         """Return the speed of the clock when a scene begins."""
         speeds = [speed for act in self.acts[:scene] for speed in act.arguments("speed")]

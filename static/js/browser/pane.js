@@ -8,7 +8,7 @@ import { serverErrorText } from '../server-error.js';
 import { drawStrip, failurePage, messagePage } from './strip.js';
 import { shownOf, usersOf } from './users.js';
 
-/** @typedef {{ address?: string, subject?: string, passive?: boolean }} Opening The detail of `pane:opened`. */
+/** @typedef {{ address?: string, subject?: string, passive?: boolean, seed?: string }} Opening Of `pane:opened`. */
 
 const ENTRIES_MAX = 40;
 const HEADERS = { 'HX-Request': 'true' }; // so that a refusal is plain text
@@ -69,7 +69,7 @@ export class BrowserPane {
   }
 
   /** @param {Opening} opening A pane that the page restores loads nothing. */
-  async open({ address, subject, passive }) {
+  async open({ address, subject, passive, seed }) {
     const isNew = !this.input;
     try {
       if (isNew || subject || !this.input.value) await this.renewOffers(subject);
@@ -84,7 +84,7 @@ export class BrowserPane {
     if (wanted) this.input.value = wanted;
     if (!passive) this.find('.browser-bar button').focus();
     const isAsked = address || subject || (!passive && !this.own);
-    if (isAsked && this.input.value) await this.load();
+    if (isAsked && this.input.value) await this.load(seed);
   }
 
   /** Requests the entry points, and the first time also the controls. This sends nothing through the simulated network. */
@@ -96,10 +96,11 @@ export class BrowserPane {
     return this.find('datalist').replaceChildren(...content.querySelectorAll('option'), ...links);
   }
 
-  async load() {
+  /** With a `seed`, the same cluster gives the same response. */
+  async load(seed = '') {
     const number = ++this.loads;
     const [form, results] = [/** @type {HTMLFormElement} */ (this.input.form), this.find('.browser-results')];
-    const body = new URLSearchParams({ address: this.input.value });
+    const body = new URLSearchParams({ address: this.input.value, seed });
     results.ariaBusy = 'true';
     const result = await fragmentFrom(form.action, {
       method: 'POST',

@@ -1,5 +1,6 @@
 """The routes of the Browser pane. Only `load` sends a simulated request, and it needs the CSRF token."""
 
+import re
 import secrets
 from functools import partial
 
@@ -18,6 +19,7 @@ from core.web.common.security import SANDBOX, framed
 
 OFFERED_MAX = 50
 WAIT_SECONDS, PAUSED_WAIT_SECONDS = 10.0, 1.0  # of wall time, for one response
+SEED = re.compile(r"[0-9]{1,9}")
 PLAIN = "text/plain; charset=utf-8"
 
 
@@ -47,7 +49,7 @@ def load(request: HttpRequest, name: str) -> HttpResponse:
     is_paused = view.status["clock"]["paused"]
     send = partial(transport.through_worker, cluster.pk, PAUSED_WAIT_SECONDS if is_paused else WAIT_SECONDS)
     try:
-        loaded = loading.load_page(address, view.objects, send, seed=secrets.randbits(48), language=language())
+        loaded = loading.load_page(address, view.objects, send, seed=_seed_of(request), language=language())
     except ApiError as error:
         return HttpResponse(error.message, PLAIN, error.code)
     result = results.result_of(view, loaded, is_paused=is_paused)
@@ -65,6 +67,12 @@ def frame(request: HttpRequest, name: str) -> HttpResponse:
     except signing.BadSignature:
         return framed(HttpResponseBadRequest(tr("Load the page again."), PLAIN), SANDBOX)
     return framed(HttpResponse(html), SANDBOX)
+
+
+def _seed_of(request: HttpRequest) -> int:
+    """A demo sends the number of its scene, so that the same Pod answers in every run."""
+    given = request.POST.get("seed", "")
+    return int(given) if SEED.fullmatch(given) else secrets.randbits(48)
 
 
 def _salt(name: str) -> str:

@@ -36,6 +36,15 @@ def test_a_page_arrives_in_a_sandbox_with_its_pod_and_node(shop):
     assert page.headers["Content-Security-Policy"] == policy
 
 
+def test_with_a_seed_the_same_pod_answers(shop):
+    def pods(seed):
+        path, fields = f"/clusters/{shop.cluster.name}/browser/load", {"address": "api", "seed": seed}
+        return {re.search(r"<b>(\S+)</b>", Client().post(path, fields).text)[1] for _ in range(16)}
+
+    assert len(pods("3")) == 1
+    assert len(pods("")) > 1
+
+
 def test_without_its_database_the_page_fails_and_why_names_it(shop):
     assert "data-failed" not in load(shop, "shop.example.com/cart").text
     shop.api("delete", "pods", "default", "redis")
