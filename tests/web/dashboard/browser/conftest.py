@@ -1,19 +1,10 @@
 """A small shop in virtual time, whose Browser pane loads pages inline."""
 
-from pathlib import Path
-
 import pytest
 
 from core.web.dashboard.browser import transport
-from tests.support.world import World, played_once
-
-
-@played_once
-def running_shop() -> World:
-    world = World(members=1, workers=2)
-    world.apply(Path(__file__).with_name("shop.yaml"))
-    world.run(30)
-    return world
+from tests.support.web.dashboard.browsed_shop import running_shop
+from tests.support.world import World
 
 
 @pytest.fixture

@@ -1,7 +1,6 @@
 """The pane in a real browser: a page that tries to get out of its frame, an outage, and the recovery."""
 
 from collections.abc import Iterator
-from pathlib import Path
 
 import pytest
 import yaml
@@ -9,6 +8,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from tests.support.axe import violations
 from tests.support.machine import Machine, eventually
+from tests.support.web.dashboard.browsed_shop import MANIFEST
 from tests.support.web.dashboard.staging import watched_page
 
 pytestmark = pytest.mark.system
@@ -24,7 +24,7 @@ PAGE = """<html lang="en"><meta http-equiv="refresh" content="0;url=/escaped"><b
 
 def objects() -> list[dict]:
     """Return the shop's cart and its Redis, behind a page of our own that users call."""
-    shop = yaml.safe_load_all(Path(__file__).with_name("shop.yaml").read_text())
+    shop = yaml.safe_load_all(MANIFEST.read_text())
     found = {(each["kind"], each["metadata"]["name"]): each for each in shop}
     found["Service", "storefront"]["metadata"]["annotations"] = {"cluster-viz.dev/users": "20 /cart"}
     server = "server { listen 80; root /etc/nginx/conf.d; location /cart { proxy_pass http://cart/; } }"

@@ -19,7 +19,7 @@ from core.web.dashboard.browser.loading import Problem, load_page
 from core.web.dashboard.browser.names import destination_of
 from tests.support.kubernetes.cloud.gateway.builders import gateway, listener, path, route, rule
 from tests.support.traffic.clusters import view_of
-from tests.web.dashboard.browser.conftest import running_shop
+from tests.support.web.dashboard.browsed_shop import running_shop
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
