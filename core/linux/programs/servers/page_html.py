@@ -56,6 +56,7 @@ form{display:flex;gap:.4rem}
 input{flex:1;min-width:0}
 input,button{padding:.2rem .6rem;font:inherit}
 .hint{display:none}
+@media(max-height:260px){html{font-size:12px}h1{font-size:2rem}}
 @media(scripting:none){form{display:none}.hint{display:block}}
 """
 
