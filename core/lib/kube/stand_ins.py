@@ -129,8 +129,8 @@ def configmaps_of(settings: Mapping[str, Mapping[str, StandIn]], images: Iterabl
 
 
 def is_settings(configmap: Obj) -> bool:
-    """Return whether a ConfigMap is the one that holds the settings."""
-    return key_of(configmap) == (NAMESPACE, CONFIGMAP)
+    """Return whether a ConfigMap is the one that holds the settings. A manifest can have only `generateName`."""
+    return "name" in configmap["metadata"] and key_of(configmap) == (NAMESPACE, CONFIGMAP)
 
 
 def stand_ins_in(configmap: Obj | None) -> StandIns:

@@ -11,9 +11,9 @@ REFUSAL = StepResult(StepStatus.OPEN, (Finding(OWN_STAND_INS, StepStatus.OPEN),)
 
 
 def has_own_stand_ins(lab: Lab, view: ClusterView) -> bool:
-    """Return whether the cluster has settings that the lab did not provide. A drill's check undoes them instead."""
-    current = view.objects.get("configmaps", NAMESPACE, CONFIGMAP)
-    if current is None or lab.drill is not None:
+    """Return whether the cluster has other settings than the lab provides. A drill's check undoes them instead."""
+    if lab.drill is not None:
         return False
+    current = view.objects.get("configmaps", NAMESPACE, CONFIGMAP)
     provided = next((obj for obj in lab.beginning.objects if obj["kind"] == "ConfigMap" and is_settings(obj)), None)
     return stand_ins_in(current) != stand_ins_in(provided)

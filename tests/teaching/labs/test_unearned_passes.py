@@ -1,7 +1,9 @@
 """Goals that a mistake or a side effect must not meet, and components that a lab's cluster does not have."""
 
 import pytest
+import yaml
 
+from core.lib.kube.stand_ins import Call, StandIn, configmaps_of
 from core.teaching.authoring.solutions.proofs import prove
 from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.expressions.compiling import Expression
@@ -11,7 +13,7 @@ from tests.support.teaching.classroom.graded_labs import begun, goals, play
 from tests.support.teaching.labs import words
 from tests.support.teaching.labs.catalog import CATALOGUE
 from tests.support.teaching.labs.custom_lab import CARD, write_lab
-from tests.support.teaching.labs.small_lessons import played
+from tests.support.teaching.labs.small_lessons import played, shown, task, write_steps
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -76,3 +78,13 @@ def test_the_learners_own_stand_ins_keep_a_task_open():
     assert desk.at.judge() == REFUSAL
     play(desk, "kubectl -n kube-public delete configmap images.stand-ins")
     assert goals(desk) == ([True, True], False)
+
+
+def test_deleting_the_stand_ins_of_a_lab_keeps_a_task_open(tmp_path):
+    write_steps(tmp_path, task("objects.configmaps.exists(c, c.metadata.name == 'done')"))
+    (configmap,) = configmaps_of({"Deployment/default/api": {"main": StandIn(calls=(Call("tcp://db:5432"),))}}, ())
+    with (tmp_path / "lab.yaml").open("a") as card:
+        card.write(f"---\n{yaml.dump(configmap)}")
+    with played(tmp_path) as player:
+        shown(player, "kubectl -n kube-public delete configmap images.stand-ins")
+        assert "A stand-in does not count" in shown(player, "kubectl create configmap done")
