@@ -15,7 +15,7 @@ from core.terminal.kubectl.cli.kustomize.items import maps_at
 METADATA = ("name", "generateName", "namespace", "labels", "annotations")
 ANNOTATIONS = (LAST_APPLIED, BIND_COMPLETED, BOUND_BY_CONTROLLER, SELECTED_NODE, *PROVISIONERS)
 RECORDS = ("Event", "Node", "CSINode", "Lease", "ControllerRevision", "VolumeAttachment", "ComponentStatus")
-BUILT_IN = ("Service/default/kubernetes",)
+BUILT_IN = ("Service/default/kubernetes", "ConfigMap/kube-public/application")  # each import writes the second
 ASSIGNED: dict[str, dict[str, tuple[str, ...]]] = {
     "Pod": {"spec": ("nodeName", "priority", "preemptionPolicy", "overhead", "ephemeralContainers")},
     "Job": {

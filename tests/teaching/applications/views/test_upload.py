@@ -13,8 +13,10 @@ from core.analysis.resilience.results import Options
 from core.models import Cluster, ClusterObject, ResilienceRun
 from core.simulator.jobs import positions
 from core.teaching.applications import opening
+from core.teaching.applications.notes import CONFIGMAP, NAMESPACE
 from core.web.common.job_position import browser_key
 from core.web.reports import runs, work
+from tests.support.analysis.resilience.inputs.samples import manifest
 from tests.support.teaching.classroom.people import gather
 from tests.support.web.dashboard.markup import parse
 from tests.support.web.reports.samples import MANIFEST, PASSWORD
@@ -137,6 +139,11 @@ def test_a_report_opens_as_a_cluster_without_the_values_of_its_secrets(client):
     assert "example.com/acme/web:1" in objects
     assert not has_password(objects)
     assert client.get("/clusters/shop/assumptions").text.count("replaced with placeholders") == 1
+
+
+def test_the_objects_of_an_imported_cluster_can_be_imported_again(client):
+    notes = manifest("ConfigMap", CONFIGMAP, metadata={"namespace": NAMESPACE, "uid": "1"}, data={"invalid": "[]"})
+    assert client.post("/open", {"text": MANIFEST.decode() + notes}).status_code == 302
 
 
 def test_a_student_cannot_open_a_report_as_a_cluster(settings):
