@@ -13,6 +13,12 @@ test('a folder gives its manifests, and the files that a kustomization names', a
   assert.deepEqual(paths(await needed([...skipped, ...kept], LIMITS)), paths(kept));
 });
 
+test('a hidden folder counts if its name stands for manifests', async () => {
+  const kept = ['.k8s', '.kubernetes', '.helm', '.deploy'].map((name) => upload(`app/${name}/web.yaml`, POD));
+  const skipped = ['app/.k8s-old/web.yaml', 'app/.git/.k8s/web.yaml'].map((path) => upload(path, POD));
+  assert.deepEqual(paths(await needed([...skipped, ...kept], LIMITS)), paths(kept));
+});
+
 test('the other files of a repository count against no limit', async () => {
   const large = 'x'.repeat(200);
   const others = ['logo.png', 'package-lock.json', ...[...'abcdef'].map((name) => `data/${name}.json`)];
