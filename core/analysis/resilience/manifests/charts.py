@@ -14,6 +14,7 @@ from django.conf import settings
 from core.analysis.resilience.manifests import clients
 from core.analysis.resilience.manifests.model import bad_input
 from core.analysis.resilience.manifests.sources import Source
+from core.analysis.resilience.masks import Redactor
 from core.lib.apimachinery import plainyaml
 from core.lib.kube.nesting import DEPTH_MAX
 from core.lib.language import noted
@@ -26,10 +27,12 @@ from core.terminal.kubectl.helm.main import check_version
 from core.terminal.kubectl.helm.staging import write_chart
 from core.terminal.kubectl.process import Process
 
-METADATA = "Chart.yaml"
+METADATA, VALUES = "Chart.yaml", "values.yaml"
 OWN_FOLDERS = ("templates", "charts", "crds")
 RELEASE_MAX = 53  # characters that Helm allows
 NOT_IN_NAME = re.compile(r"[^a-z0-9]+")
+CAUSE_MAX = 4000  # characters of an error in which to look for values
+QUOTED_YAML = re.compile(r"(?:map\[|(?<=unknown anchor )|(?<=invalid map key: )).*")
 
 NO_HELM = noted("Helm is not installed, so this chart is not rendered. Run `{verbatim}`, and use its output.")
 FAILED = noted("Helm cannot render this chart: {verbatim}")
@@ -81,8 +84,24 @@ def render(source: Source, folder: str, paths: Iterable[str]) -> Rendered:
         raise bad_input(NO_DEPENDENCY, file, 1)
     if status:
         cause = errors.partition("Error: ")[2].partition("\n\n")[0] or f"exit status {status}"
-        raise bad_input(FAILED.format(verbatim=" ".join(cause.split())), file, 1)
+        raise bad_input(FAILED.format(verbatim=_without_values(cause, chart)), file, 1)
     return Rendered(release, output)
+
+
+def _without_values(cause: str, chart: Chart) -> str:
+    """Helm quotes values and rendered YAML in its errors. Without its output, any of them could belong to a Secret."""
+    text = QUOTED_YAML.sub("…", " ".join(cause[:CAUSE_MAX].split()))
+    files = (content for path, content in chart.items() if posixpath.basename(path) == VALUES)
+    lines = (line for content in files for line in content.decode(errors="replace").splitlines())
+    quoted = {value for value in map(_value_in, lines) if value and value in text}
+    return Redactor.of([{"kind": "Secret", "stringData": dict(enumerate(sorted(quoted)))}])(text)
+
+
+def _value_in(line: str) -> str:
+    """The file itself can be the error, so this does not parse it."""
+    entry = f"{line.strip()} ".removeprefix("- ")
+    value = entry.split(": ", 1)[-1].partition(" #")[0]
+    return "" if entry.startswith("#") else " ".join(value.split()).strip("\"'")
 
 
 def _read(source: Source, folder: str, paths: Iterable[str]) -> Chart:

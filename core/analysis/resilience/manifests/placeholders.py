@@ -30,8 +30,13 @@ KEPT = noted("{object} has a placeholder as a value. Kubernetes does not replace
 
 
 def fill_in(document: Document) -> list[Assumption]:
-    """Change the object in place, and return a note for each field with a placeholder."""
-    return [*_in_fields(document, document.obj, "", ""), *_in_data(document)]
+    """Change the object in place, and return a note for each field with a placeholder.
+
+    A note quotes its field, so a Secret gets values only in its metadata. Any other field could be a misspelled `data`.
+    """
+    is_secret = document.kind.lower().startswith("secret")
+    fields = {"metadata": document.obj["metadata"]} if is_secret else document.obj
+    return [*_in_fields(document, fields, "", ""), *_in_data(document)]
 
 
 def _in_fields(document: Document, parent: Any, path: str, field: str) -> Iterator[Assumption]:

@@ -103,6 +103,12 @@ def test_placeholders_get_values_only_where_they_are_invalid():
     assert lines_with(found.assumptions, "Deployment app has a placeholder as a value") == [16]
 
 
+def test_no_note_about_a_placeholder_quotes_a_secret():
+    found = read(web() + manifest("Secret", "${APP}", stringdata={"name": "hunter2$AB"}))
+    assert found.documents[-1].name == "app"
+    assert "hunter2" not in str(found.assumptions)
+
+
 def test_without_helm_a_chart_names_the_command(settings):
     settings.HELM = ""
     with pytest.raises(BadInput, match=r"Chart\.yaml:1: Helm is not installed.*`helm template chart`"):
@@ -130,6 +136,24 @@ def test_a_chart_that_needs_more_than_its_files_is_listed(files, words):
     found = read({**CHART, **files, "api.yaml": web(name="api")})
     assert workloads(found) == [("api", "api.yaml")]
     assert [each.file for each in found.invalid if words in each.text] == ["chart/Chart.yaml"]
+
+
+@pytest.mark.system
+@pytest.mark.usefixtures("helm")
+@pytest.mark.parametrize(
+    ("files", "words"),
+    [
+        ({"chart/values.schema.json": '{"properties": {"password": {"pattern": "^.{12}"}}}'}, "/password"),
+        ({"chart/templates/a.yaml": "{{ range .Values.password }}{{ end }}"}, "shop/templates/a.yaml:1"),
+        ({"chart/values.yaml": "password: *hunter2"}, "unknown anchor"),
+        ({"chart/values.yaml": "password: {{ hunter2 }}"}, "invalid map key"),
+    ],
+)
+def test_the_error_of_a_chart_quotes_no_value(files, words):
+    found = read({**CHART, "chart/values.yaml": "password: 'hunter2' # change it", **files, "a.yaml": web()})
+    (problem,) = found.invalid
+    assert words in problem.text
+    assert "hunter2" not in problem.text
 
 
 @pytest.mark.system
