@@ -2,9 +2,12 @@
 
 import asyncio
 import socket
+import subprocess
+import sys
 from collections.abc import Coroutine, Iterator
 from contextlib import contextmanager
 from functools import partial
+from pathlib import Path
 from typing import Any, NamedTuple
 
 from core.lib.language import tr
@@ -15,6 +18,7 @@ from core.terminal.kubectl.manifest.documents import TOO_LARGE
 from core.terminal.kubectl.trials import kubeconfig_for
 
 SECONDS_MAX = 20
+REMOVER = "import shutil, sys; sys.stdin.read(); shutil.rmtree(sys.argv[1], ignore_errors=True)"
 
 
 class Result(NamedTuple):
@@ -29,7 +33,7 @@ class Result(NamedTuple):
 def offline_sandbox() -> Iterator[BaseSandbox]:
     """Create a sandbox whose kubeconfig names a closed local port. Some builds of kubectl first ask for a version."""
     sandbox = BaseSandbox()
-    with sandbox.folder, socket.socket() as unused:
+    with _removed_if_killed(sandbox.home), sandbox.folder, socket.socket() as unused:
         unused.bind(("127.0.0.1", 0))
         sandbox.write_kubeconfig(kubeconfig_for(f"http://127.0.0.1:{unused.getsockname()[1]}"))
         yield sandbox
@@ -46,6 +50,17 @@ def wait_for[T](work: Coroutine[Any, Any, T]) -> T:
     """Return the result of some work in a sandbox. Raises TimeoutError."""
     with asyncio.Runner(loop_factory=asyncio.new_event_loop) as runner:
         return runner.run(asyncio.wait_for(work, SECONDS_MAX))
+
+
+@contextmanager
+def _removed_if_killed(folder: Path) -> Iterator[None]:
+    """The folder has the values of Secrets, and a canceled job cannot clean up. Its end closes the remover's input."""
+    command = [sys.executable, "-I", "-S", "-c", REMOVER, str(folder)]
+    with subprocess.Popen(command, stdin=subprocess.PIPE, start_new_session=True) as remover:
+        try:
+            yield
+        finally:
+            remover.kill()
 
 
 async def _append(output: bytearray, data: bytes) -> None:

@@ -4,6 +4,7 @@ import posixpath
 import re
 from collections.abc import Iterator
 from contextlib import contextmanager
+from time import monotonic
 
 from core.analysis.resilience.manifests.model import PROBLEMS_MAX, BadInput, Document, Manifests, TooLarge, bad_input
 from core.analysis.resilience.manifests.parsing import Parser
@@ -16,10 +17,12 @@ from core.simulator.engine.files import BadText, decode_text, decode_yaml
 from core.terminal.kubectl.cli.files import BYTES_MAX, FILES_MAX
 
 SKIPPED_MAX = 100  # entries of the list
+SECONDS_MAX = 60  # after which no further chart or kustomization is rendered
 SECOND_SUFFIX = re.compile(r"\.(ya?ml|json|toml)\.", re.IGNORECASE)
 LINE = re.compile(r"\bline (\d+)")
 
 TOO_LARGE = noted("the input is too large: the limit is {files} files and {mebibytes} MiB")
+TOO_SLOW = noted("the input takes more than {seconds} seconds to render; pass only the folder of one application")
 NOTHING = noted("the input has no Kubernetes objects")
 SKIPPED = noted("The file has no Kubernetes objects to deploy, so it is skipped.")
 DUPLICATE = noted("{object} is also defined at {file}:{line}. As with kubectl apply, this later definition applies.")
@@ -37,6 +40,7 @@ class Contents:
         self.notes: list[Assumption] = []
         self.untested: list[Assumption] = []
         self.skipped: list[Assumption] = []
+        self._deadline = monotonic() + SECONDS_MAX
 
     @contextmanager
     def listing_problems(self) -> Iterator[None]:
@@ -53,6 +57,11 @@ class Contents:
         self.files[file] = content
         if len(self.files) > FILES_MAX or sum(map(len, self.files.values())) > BYTES_MAX:
             raise TooLarge([Assumption(TOO_LARGE.format(files=FILES_MAX, mebibytes=BYTES_MAX >> 20), file)])
+
+    def check_time(self) -> None:
+        """Call this before you render something. Each program has its own limit, but an input can need hundreds."""
+        if monotonic() > self._deadline:
+            raise TooLarge([Assumption(TOO_SLOW.format(seconds=SECONDS_MAX))])
 
     def parse(self, file: str, content: bytes) -> list[Document]:
         """Return the objects of a manifest, or keep an image description."""

@@ -51,6 +51,7 @@ class FolderReader:
             raise bad_input(TOO_MANY_FILES, self.source.label(self.folder))
         self._add_kustomizations(kustomizations)
         for folder in chart_folders:
+            self.contents.check_time()
             with self.contents.listing_problems():
                 self._add_chart(folder)
         self._add_files(kustomizations, chart_folders)
@@ -66,6 +67,7 @@ class FolderReader:
         builder = Builder(self.source, self.contents)
         builds = []
         for path in paths:
+            self.contents.check_time()
             with self.contents.listing_problems():
                 builds.append(builder.load(path))
         included = {path for build in builds for path in build.files if path != build.path}
@@ -75,6 +77,7 @@ class FolderReader:
             if rival := next((other for other in chosen if other.files.keys() & build.files.keys()), None):
                 self._note_variant(build.folder, rival.folder)
                 continue
+            self.contents.check_time()
             with self.contents.listing_problems():
                 self._found[build.folder] += build.documents(self.contents.parser)
                 chosen.append(build)
@@ -92,7 +95,7 @@ class FolderReader:
 
     def _add_files(self, kustomizations: list[str], chart_folders: list[str]) -> None:
         in_kustomization = tuple(posixpath.join(posixpath.dirname(path), "") for path in kustomizations)
-        chart_parts = (*(f"{name}/" for name in charts.OWN_FOLDERS), charts.METADATA, "values.yaml")
+        chart_parts = (*(f"{name}/" for name in charts.OWN_FOLDERS), charts.METADATA, charts.VALUES)
         in_chart = tuple(posixpath.join(folder, part) for folder in chart_folders for part in chart_parts)
         others = []
         for path in self.paths:
