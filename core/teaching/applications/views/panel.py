@@ -1,9 +1,10 @@
 """The assumptions panel below the diagram of an imported cluster.
 
-It quotes uploaded files, so only a visitor who can change the cluster gets it. *Change* opens a panel or the editor
-that the dashboard has anyway. Only the users have a form of their own.
+Only a visitor who can change the cluster gets it. *Change* opens a panel or the editor that the dashboard has anyway.
+Only the users have a form of their own.
 """
 
+from collections.abc import Iterator
 from dataclasses import dataclass
 
 from django.http import HttpRequest, HttpResponse
@@ -14,7 +15,7 @@ from django.views.decorators.http import require_GET
 from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
 from core.analysis.resilience.presentation import location
 from core.analysis.resilience.results import Assumption
-from core.lib.kube.objects import Obj
+from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.rates import RATE_MAX, peak_rate
 from core.lib.kube.users import GROUPS_MAX, users_of
 from core.models import Cluster, ClusterObject
@@ -47,9 +48,10 @@ class Row:
 
 @dataclass(frozen=True, slots=True)
 class AssumptionsPanel:
-    """The context of `applications/panel.html`."""
+    """The context of `applications/panel.html`. `secrets` has those that have no row of their own."""
 
     rows: tuple[Row, ...]
+    secrets: tuple[Row, ...]
     invalid: tuple[Note, ...]
     not_simulated: tuple[Note, ...]
     skipped: tuple[Note, ...]
@@ -68,7 +70,8 @@ def panel_of(cluster: Cluster) -> AssumptionsPanel | None:
     if view.hidden or hooks.has_hidden_cause(cluster) or not (notes := assumptions_of(view)):
         return None
     rows = tuple(_row(view, each) for each in notes.assumptions)
-    return AssumptionsPanel(rows, _notes(notes.invalid), _notes(notes.not_simulated), _notes(notes.skipped))
+    secrets = tuple(_secret_rows(view, notes.namespaces, {each.change for each in rows}))
+    return AssumptionsPanel(rows, secrets, _notes(notes.invalid), _notes(notes.not_simulated), _notes(notes.skipped))
 
 
 @require_GET
@@ -100,6 +103,15 @@ def _row(view: ClusterView, assumption: ImportAssumption) -> Row:
             return Row(text, source, change=target.panel, section=SECTION)
         case _:
             return Row(text, source, change=f"edit/{target.subject}")
+
+
+def _secret_rows(view: ClusterView, namespaces: tuple[str, ...], listed: set[str]) -> Iterator[Row]:
+    """One assumption covers the placeholders of all Secrets, but you change them one at a time."""
+    row = view.registry.by_name["secrets"]
+    for namespace in namespaces:
+        for key in map(key_of, view.objects.all(row.name, namespace)):
+            if (change := f"edit/{Target(row, *key).subject}") not in listed:
+                yield Row(str(key), change=change)
 
 
 def _target_of(view: ClusterView, assumption: ImportAssumption) -> tuple[Target, Obj] | None:

@@ -13,6 +13,7 @@ pytestmark = pytest.mark.django_db(transaction=True)
 
 WITHOUT_SECRET = MANIFEST.decode().rpartition("---")[0]
 INVALID = "---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: <marquee>}\n"
+OTHER_SECRET = "---\napiVersion: v1\nkind: Secret\nmetadata: {name: mail}\nstringData: {password: hunter2}\n"
 PAGE = "/clusters/application/"
 USERS = {"target": "services/default/web"}
 
@@ -32,7 +33,7 @@ def addresses(row):
 
 @pytest.fixture
 def imported(client):
-    client.post("/open", {"text": WITHOUT_SECRET + INVALID})
+    client.post("/open", {"text": WITHOUT_SECRET + INVALID + OTHER_SECRET})
     return Cluster.objects.get()
 
 
@@ -45,6 +46,8 @@ def test_each_assumption_can_be_changed(client, imported):
 
     secret = "secrets/default/web"
     assert addresses(row_with(client, "Secret web")) == {"Remove": f"delete/{secret}", "Change": f"edit/{secret}"}
+    (replaced,) = page.by_id("import-secrets").all("li")
+    assert addresses(replaced) == {"Change": "edit/secrets/default/mail"}
     opened = [each.attributes["data-inspect"] for each in panel(client).walk() if "data-inspect" in each.attributes]
     assert {address.partition("/")[0] for address in opened} == {"object", "edit", "delete", "node"}
     for address in opened:
