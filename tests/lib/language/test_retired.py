@@ -28,6 +28,9 @@ STORED = {
     "The kubelet on a reported how Pod b is and wanted to change Pod c, and was refused: it is gone": (
         "Das Kubelet auf a hat den Status von Pod b gemeldet und wollte Pod c ändern und wurde abgewiesen: „it is gone“"
     ),
+    "The report assumes that every node has the label disk=ssd.": (
+        "Der Bericht nimmt an, dass jeder Node das Label disk=ssd hat."
+    ),
     "Next, in 1.5 s, a timer of the scheduler 2 rings.": (
         "Als Nächstes wird der zweite Scheduler in 1,5 s von einem Timer geweckt."
     ),
