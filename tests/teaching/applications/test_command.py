@@ -68,3 +68,24 @@ def test_bad_input_leaves_no_cluster(monkeypatch):
     with pytest.raises(CommandError, match="<stdin>:2"):
         manage("cluster", "import", "-")
     assert not Cluster.objects.exists()
+
+
+def test_a_cluster_keeps_no_path_of_the_machine(tmp_path):
+    files = {
+        "app/db.yaml": QUIZ["db.yaml"],
+        "app/values.yaml": "a: 1",
+        "app/prod/kustomization.yaml": "resources: [../../base]",
+        "app/test/kustomization.yaml": "resources: [../../missing]",
+        "base/kustomization.yaml": "resources: [api.yaml]",
+        "base/api.yaml": QUIZ["api.yaml"].replace("name: db-login", "name: vault-token"),
+    }
+    for name, text in files.items():
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / name).write_text(text)
+    output = manage(
+        "cluster", "import", *(str(tmp_path / "app" / each) for each in ("db.yaml", "values.yaml", "prod", "test"))
+    )
+    assert "  values.yaml: " in output
+    assert "base/api.yaml:" in output
+    assert tmp_path.name not in output
+    assert tmp_path.name.encode() not in gzip.decompress(forks.pack(Cluster.objects.get()))

@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterator
 from contextvars import Context
 from dataclasses import dataclass, field, replace
 from functools import cached_property
+from pathlib import PurePosixPath
 from typing import cast
 
 from core.analysis.resilience.manifests import real_kustomize, sources
@@ -221,12 +222,21 @@ class Build:
     def _located(self, message: str) -> BadInput:
         """Point to the list item whose path the message names, if there is one."""
         message = message.removeprefix("error: ")
+        text = self._with_labels(message)
         for path in reversed(list(filter(is_kustomization, self.files))):
             for number, line in enumerate(decode_yaml(self.files[path]).splitlines(), 1):
                 entry = line.strip().removeprefix("- ").removeprefix("path: ").strip("\"'").strip("./")
                 if entry and (f"/{entry}:" in message or f" {entry};" in message):
-                    return bad_input(message, self._label(path), number)
-        return bad_input(message, self._label(self.path), 1)
+                    return bad_input(text, self._label(path), number)
+        return bad_input(text, self._label(self.path), 1)
+
+    def _with_labels(self, message: str) -> str:
+        """Replace the absolute paths in a message, such as those in a home directory, with their labels."""
+        for folder in (self.folder, *map(str, PurePosixPath(self.folder).parents)):
+            if folder != "/":
+                pattern = rf"(?<![\w./-]){re.escape(folder)}(?![\w.-])"
+                message = re.sub(pattern, lambda found: self._label(found[0]), message)
+        return message
 
 
 def is_kustomization(path: str) -> bool:

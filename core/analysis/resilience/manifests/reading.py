@@ -26,9 +26,12 @@ TOO_MANY_ARCHIVES = noted("choose at most {most} archives")
 LEFT_OUT = noted("The file is too large, or a link, so it is skipped.")
 
 
-def read_paths(paths: Iterable[str | os.PathLike[str]], stdin: BinaryIO | None = None) -> Manifests:
-    """Read files, folders and archives from the disk. The path `-` is standard input. Raises BadInput."""
-    disk, contents = Disk(), Contents()
+def read_paths(paths: Iterable[str | os.PathLike[str]], stdin: BinaryIO | None = None, base: str = "") -> Manifests:
+    """Read files, folders and archives from the disk. The path `-` is standard input. Raises BadInput.
+
+    With a `base` folder, the names of all files are relative to it.
+    """
+    disk, contents = Disk(base), Contents()
     names = dict.fromkeys(os.fspath(each) for each in paths)
     for path in names:
         if URL.match(path):

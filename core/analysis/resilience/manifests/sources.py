@@ -33,7 +33,10 @@ class Source(Protocol):
 
 
 class Disk:
-    """The files of the user who runs the command."""
+    """The files of the user who runs the command. With a `base` folder, every label is relative to it."""
+
+    def __init__(self, base: str = "") -> None:
+        self.base = base
 
     def read(self, path: str) -> bytes:
         """See `Source`."""
@@ -52,8 +55,9 @@ class Disk:
             yield from filter(os.path.isfile, paths)
 
     def label(self, path: str) -> str:
-        """A file below the working directory has a relative name."""
-        name = os.path.relpath(path) if Path(path).is_relative_to(Path.cwd()) else path
+        """Without a base, only a file below the working directory has a relative name."""
+        is_relative = bool(self.base) or Path(path).is_relative_to(Path.cwd())
+        name = os.path.relpath(path, self.base or None) if is_relative else path
         return name.encode(errors="replace").decode()
 
     def resolve(self, path: str) -> str:
