@@ -1,6 +1,7 @@
 """Turns the explanations of an incident's problems into a few steps that lead from the cause to the symptom."""
 
 import re
+from collections.abc import Iterator
 from itertools import islice
 from typing import NamedTuple
 
@@ -26,7 +27,7 @@ from core.analysis.why.subjects import ETCD, Subject
 from core.analysis.why.symptoms import NOT_READY
 from core.journal.traffic import is_failing
 from core.lib.kube.objects import key_of
-from core.lib.kube.pods import workload_of
+from core.lib.kube.pods import node_of, workload_of
 from core.lib.kube.services import selects
 from core.lib.language import tr
 
@@ -87,7 +88,20 @@ def sections_of(view: ClusterView, incident: Incident, explanations: list[list[S
                 earlier = sections.setdefault(section.name, section)
                 if earlier is not section and section.name not in known:  # a workload after its Pod
                     earlier.clauses.extend(section.clauses)
-    return [*sections.values(), *_proxy(view, incident.problems[0])] if sections else []
+    if not sections:
+        return []
+    first, *others = sections.values()
+    lost = [each for each in _lost_with_node(view, incident, explanations) if each.name not in sections]
+    return [first, *lost[:1], *others, *_proxy(view, incident.problems[0])]
+
+
+def _lost_with_node(view: ClusterView, incident: Incident, explanations: list[list[Step]]) -> Iterator[Section]:
+    """Yield each Service whose Pods were all on a failed node. The first explanation can reach that node without it."""
+    for (service, answer), (root, _) in ((each[0], each[-1]) for each in explanations):
+        if (service.kind, root.kind) == ("services", "nodes"):
+            pods = (pod for pod in view.objects.all("pods", service.key.namespace) if selects(service.obj, pod))
+            if set(map(node_of, pods)) == {root.key.name}:
+                yield _section(incident, service, answer)._replace(is_root=True)
 
 
 def _has_only_figures(explanation: list[Step]) -> bool:
@@ -196,10 +210,9 @@ def select_steps(view: ClusterView, sections: list[Section], title: str) -> list
                 text = f"{section.name}: {text}"
             if len(_words(text.lower()) - _words(title.lower())) > 1:  # it adds more than a verb
                 ranks.setdefault(text, (rank, clause._replace(text=text)))
-    further = [text for text, (_, clause) in ranks.items() if clause.is_assumption][
-        1:
-    ]  # they would displace the effects
-    kept = sorted((text for text in ranks if text not in further), key=lambda text: ranks[text][0])[:STEPS_MAX]
+    assumed = [text for text, (_, clause) in ranks.items() if clause.is_assumption]
+    candidates = (text for text in ranks if text not in assumed[1:])  # more assumptions would displace the effects
+    kept = sorted(candidates, key=lambda text: ranks[text][0])[:STEPS_MAX]
     return assumptions_first(clause for text, (_, clause) in ranks.items() if text in kept)
 
 

@@ -5,6 +5,7 @@ from contextlib import contextmanager
 
 from core.analysis.incidents.grouping import incidents
 from core.analysis.incidents.story import story_of
+from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.resilience.manifests import read_files
 from core.journal.traffic import counted_between
 from core.teaching.applications.assumptions import assumptions_of
@@ -41,10 +42,16 @@ def outcomes(cluster: VirtualCluster) -> set[str]:
     return {str(path.outcome) for entry in entries for path in entry.paths if not path.client}
 
 
+def current_view(cluster: VirtualCluster) -> ClusterView:
+    """`look` reads the request counts only up to the time of the cluster's row, which virtual time does not advance."""
+    cluster.save()
+    cluster.cluster.reread()
+    return ClusterView.bare(cluster.cluster, cluster.now())
+
+
 def stories(cluster: VirtualCluster) -> list[str]:
     """Return the text of each incident."""
-    cluster.save()
-    view = cluster.look()
+    view = current_view(cluster)
     found = (story_of(view, each) for each in incidents(view))
     return [" ".join([each.title, each.cause, *(step.text for step in each.steps)]) for each in found]
 
