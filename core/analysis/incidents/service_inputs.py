@@ -21,13 +21,12 @@ from core.analysis.why.target_port import REFUSES
 from core.journal.traffic import is_troubled
 from core.kubernetes.apiserver.admission import limitranger
 from core.lib.impairments import IMPAIRMENTS, PARTITION
-from core.lib.kube.ingresses import INGRESSES
+from core.lib.kube import users
 from core.lib.kube.manual_roles import ManualRole
 from core.lib.kube.objects import Obj, annotations_of, controller_of, key_of
 from core.lib.kube.pods import node_of
 from core.lib.kube.resources import WORKLOADS
 from core.lib.kube.services import selects
-from core.lib.kube.users import USERS
 from core.models import DISABLED, DROP, LOAD, TAKEN_OVER
 
 POD_LABELS = r"^(spec\.template\.)?metadata\.labels\."
@@ -68,8 +67,8 @@ def of_capacity(view: ClusterView, service: Obj) -> Iterator[Input]:
             yield from of_program(view, pod)
         if kind == "Service":
             yield Faults(f"service/{namespace}/{caller}", (LOAD,), weight)
-        if resource := {"Service": "services", "Ingress": INGRESSES}.get(kind, ""):
-            yield Fields(resource, namespace, named(caller), re.escape(USERS), weight)
+        if resource := next((name for name, each in users.KINDS.items() if each == kind), ""):
+            yield Fields(resource, namespace, named(caller), re.escape(users.USERS), weight)
         elif resource := (OWNER_RESOURCES | {"Pod": "pods"}).get(kind, ""):
             yield Fields(resource, namespace, named(caller), REPLICAS, weight, 1, is_obstacle=True)
 

@@ -164,7 +164,7 @@ def _unrouted(view: ClusterView, call: FailedCall, broken: Reference) -> Referen
     for ingress in view.objects.all(INGRESSES):
         for index, rule in enumerate(ingress["spec"].get("rules") or ()):
             if rule.get("host") == host:
-                is_declared = any(path == slash + rest for _, path in users_of(ingress))
+                is_declared = any(each.path == slash + rest for each in users_of(ingress))
                 found = Field.of(INGRESSES, ingress, ("spec", "rules", index, "host"), host)
                 return unnamed._replace(desired=call.target if is_declared else f"{host}/…", found=(found,))
     return unnamed

@@ -39,7 +39,7 @@ def _user_patches(runner: Runner, factor: int) -> Iterator[Patch]:
         return
     for resource in RESOURCES:
         for obj in filter(users_of, runner.all(resource)):
-            value = "; ".join(f"{scaled_rate(stages, factor)} {path}" for stages, path in users_of(obj))
+            value = "; ".join(f"{scaled_rate(each.stages, factor)} {each.target}" for each in users_of(obj))
             yield Patch(resource, *key_of(obj), {"metadata": {"annotations": {USERS: value}}})
 
 

@@ -137,7 +137,7 @@ def unrouted_users(view: View, ingress: Subject) -> Answer | None:
     hosts = {rule.get("host", "") for rule in ingress.obj["spec"].get("rules") or ()}
     for call in (each.call for each in view.failure_series.get("", ()) if each.is_lasting):
         host, slash, path = call.target.partition("/")
-        is_own = hosts & {host, ""} and slash + path in (each for _, each in users_of(ingress.obj))
+        is_own = hosts & {host, ""} and slash + path in (each.path for each in users_of(ingress.obj))
         if call.cause == Cause.NO_RULE and is_own:
             return unrouted(view, call)
     return None

@@ -1,30 +1,38 @@
-"""The annotation that gives a Service or an Ingress simulated users outside the cluster.
+"""The annotation that gives a Service, an Ingress or a Gateway simulated users outside the cluster.
 
-Its value is a list of requests per second, each with an optional path: `160 /; 40 /checkout`.
+Its value is a list of requests per second, each with an optional path and host: `160 /; 40 admin.example.com/orders`.
 """
 
 import re
 from typing import NamedTuple
 
+from core.lib.kube.gateways import GATEWAYS
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.objects import Obj, annotations_of
 from core.lib.kube.rates import RATE_MAX, parse_rate
 
 USERS = "cluster-viz.dev/users"
-RESOURCES = ("services", INGRESSES)
+KINDS = {"services": "Service", INGRESSES: "Ingress", GATEWAYS: "Gateway"}
+RESOURCES = tuple(KINDS)
 GROUPS_MAX = 8
-GROUP = re.compile(r"\s*(\d+)(?: +(/[!-~]{0,200}))?\s*", re.ASCII)
+GROUP = re.compile(r"\s*(\d+)(?: +([a-z0-9.-]{0,253})(/[!-~]{0,200}))?\s*", re.ASCII)
 INVALID = (
-    f"cluster-viz: the annotation {USERS} sends no requests: on a Service or an Ingress, give up to {GROUPS_MAX} "
-    f'rates from 1 to {RATE_MAX} with optional paths, as in "160 /; 40 /checkout"'
+    f"cluster-viz: the annotation {USERS} sends no requests: on a Service, an Ingress or a Gateway, "
+    f'give up to {GROUPS_MAX} rates from 1 to {RATE_MAX} with optional paths, as in "160 /; 40 /checkout"'
 )
 
 
 class Users(NamedTuple):
-    """Requests for one path."""
+    """Requests for one path. Without a `host`, they ask for the object's first one."""
 
     stages: list[list[float]]
     path: str
+    host: str = ""
+
+    @property
+    def target(self) -> str:
+        """The host and the path, as in the annotation."""
+        return self.host + self.path
 
 
 def users_of(obj: Obj) -> list[Users]:
@@ -34,7 +42,7 @@ def users_of(obj: Obj) -> list[Users]:
         found = GROUP.fullmatch(part)
         if found is None or not (stages := parse_rate(found[1])) or len(groups) == GROUPS_MAX:
             return []
-        groups.append(Users(stages, found[2] or "/"))
+        groups.append(Users(stages, found[3] or "/", found[2] or ""))
     return groups
 
 

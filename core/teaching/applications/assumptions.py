@@ -107,8 +107,7 @@ def _need(call: Call, address: Address | None) -> str:
 
 
 def _of_users(view: ClusterView, namespaces: tuple[str, ...]) -> Iterator[ImportAssumption]:
-    for resource in reversed(users.RESOURCES):
-        kind = view.registry.by_name[resource].kind
+    for resource, kind in reversed(users.KINDS.items()):
         for obj in (each for namespace in namespaces for each in view.objects.all(resource, namespace)):
             if groups := users.users_of(obj):
                 host = host_of_users(obj) if resource == INGRESSES else ""
@@ -118,7 +117,7 @@ def _of_users(view: ClusterView, namespaces: tuple[str, ...]) -> Iterator[Import
                     int(sum(peak_rate(each.stages) for each in groups)),
                     kind=kind,
                     name=key_of(obj).name,
-                    verbatim=", ".join(host + each.path for each in groups),
+                    verbatim=", ".join((each.host or host) + each.path for each in groups),
                 )
                 yield ImportAssumption(text, Kind.USERS, Target(kind, resource, *key_of(obj)))
 

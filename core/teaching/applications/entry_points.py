@@ -4,6 +4,8 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import cached_property
+from itertools import product
+from typing import NamedTuple
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.hosts import host_references, settings_of
@@ -11,7 +13,8 @@ from core.analysis.references.inputs import Inputs, PodSource, template_of
 from core.analysis.references.stores import store_of
 from core.analysis.resilience.baseline.entry_points import AUXILIARY
 from core.analysis.resilience.baseline.stand_ins import MILLIS_PER_REQUEST
-from core.lib.kube.gateways import HTTP_ROUTES
+from core.lib.kube.gateways import GATEWAYS, HTTP_ROUTES
+from core.lib.kube.gateways.listeners import gateway_of
 from core.lib.kube.gateways.references import target_of
 from core.lib.kube.gateways.specs import ROUTE, spec_field
 from core.lib.kube.grouping import group_by
@@ -33,11 +36,25 @@ LITERAL = re.compile(r"\^?(/[\w./~-]*?)(\.[*+].*|[^\w./~-].*)?")
 
 @dataclass(frozen=True, slots=True)
 class EntryPoint:
-    """A Service or an Ingress, and the paths that its users request."""
+    """A Service, an Ingress or a Gateway, and the paths that its users request. A path can start with a host."""
 
     resource: str
     key: Key
     paths: tuple[str, ...]
+
+
+class Route(NamedTuple):
+    """A request that an Ingress or a Gateway passes to a Service. If `is_rewritten`, that gets another path."""
+
+    backend: Key
+    host: str
+    path: str
+    is_rewritten: bool
+
+    @property
+    def target(self) -> str:
+        """The host and the path, for the annotation."""
+        return self.host.replace("*", "www") + self.path
 
 
 def annotations_for(view: ClusterView, namespaces: set[str]) -> dict[EntryPoint, str]:
@@ -73,18 +90,18 @@ class Application:
         }
 
     def entry_points(self) -> Iterator[EntryPoint]:
-        """Yield the Ingresses, and then the Services."""
+        """Yield the Ingresses and Gateways, and then the Services."""
         routed: set[Key] = set()
         direct: dict[Key, list[str]] = {}
-        for ingress in self._all(INGRESSES):
-            own, others = self._routes_of(ingress)
-            routed.update(key for key, _ in own)
-            if own and not users_of(ingress):
-                yield EntryPoint(INGRESSES, key_of(ingress), _usable([path for _, path in own]))
-            for key, path in others:
-                direct.setdefault(key, []).append(path)
-        for key, path in self._gateway_routes():
-            direct.setdefault(key, []).append(path)
+        for resource, proxy, routes in self._proxies():
+            routes = [each for each in routes if not (each.backend in self.services and self._is_store(each.backend))]
+            targets = _usable([each.target for each in routes])
+            routed.update(each.backend for each in routes if each.target in targets)
+            if routes and not users_of(proxy):
+                yield EntryPoint(resource, key_of(proxy), targets)
+            for route in routes:
+                if route.backend not in routed:  # the annotation has no room for it
+                    direct.setdefault(route.backend, []).append("/" if route.is_rewritten else route.path)
         for key, service in self.services.items():
             if service["spec"]["type"] != "ClusterIP":
                 direct.setdefault(key, []).extend(self._paths_at(key, "/"))
@@ -97,30 +114,37 @@ class Application:
     def _all(self, resource: str) -> list[Obj]:
         return [each for each in self.view.objects.all(resource) if key_of(each).namespace in self.namespaces]
 
-    def _routes_of(self, ingress: Obj) -> tuple[list[tuple[Key, str]], list[tuple[Key, str]]]:
-        """Return the backends and paths of the first host, for which the users of an Ingress ask, and then the others."""
-        first_host = host_of_users(ingress)
-        is_rewritten = REWRITE_TARGET in annotations_of(ingress)
-        own, others = [], []
-        for route, backend in service_backends(ingress):
-            key = Key(key_of(ingress).namespace, backend["name"])
-            host, _, pattern = route.partition("/")
-            path = example_of(f"/{pattern}")
-            if key in self.services and self._is_store(key):
-                continue
-            if host in (first_host, "*"):
-                own += [(key, each) for each in ([path] if is_rewritten and path != "/" else self._paths_at(key, path))]
-            else:
-                others += [(key, each) for each in self._paths_at(key, "/" if is_rewritten else path)]
-        return own, others
+    def _proxies(self) -> Iterator[tuple[str, Obj, list[Route]]]:
+        """Yield each Ingress and Gateway with its resource and its routes."""
+        for ingress in self._all(INGRESSES):
+            yield INGRESSES, ingress, list(self._routes_of_ingress(ingress))
+        for gateway in self._all(GATEWAYS):
+            yield GATEWAYS, gateway, list(self._routes_of_gateway(gateway))
 
-    def _gateway_routes(self) -> Iterator[tuple[Key, str]]:
-        for route in self._all(HTTP_ROUTES) if self.view.registry.find(HTTP_ROUTES) else ():
+    def _routes_of_ingress(self, ingress: Obj) -> Iterator[Route]:
+        """The annotation need not name the first host."""
+        implied = (host_of_users(ingress), "*")
+        for rule, backend in service_backends(ingress):
+            host, _, pattern = rule.partition("/")
+            key, path = Key(key_of(ingress).namespace, backend["name"]), example_of(f"/{pattern}")
+            is_rewritten = REWRITE_TARGET in annotations_of(ingress) and path != "/"
+            yield from self._with_proxied(Route(key, "" if host in implied else host, path, is_rewritten))
+
+    def _routes_of_gateway(self, gateway: Obj) -> Iterator[Route]:
+        """A route counts even if the Gateway does not accept it, so that its users fail."""
+        for route in self._all(HTTP_ROUTES):
+            parents = (gateway_of(route, each) for each in spec_field(route, ROUTE, "parentRefs"))
+            if str(key_of(gateway)) not in parents:
+                continue
+            host = next(iter(spec_field(route, ROUTE, "hostnames")), "")
             for rule in spec_field(route, ROUTE, "rules"):
                 is_rewritten = any(each["type"] == "URLRewrite" for each in rule["filters"])
-                paths = [example_of(match["path"]["value"]) for match in rule["matches"] if not is_rewritten] or ["/"]
-                for key in (target_of(route, backend) for backend in rule["backendRefs"]):
-                    yield from ((key, each) for path in paths for each in self._paths_at(key, path))
+                for path, backend in product(_plain_paths(rule), rule["backendRefs"]):
+                    yield from self._with_proxied(Route(target_of(route, backend), host, path, is_rewritten))
+
+    def _with_proxied(self, route: Route) -> list[Route]:
+        paths = [route.path] if route.is_rewritten else self._paths_at(route.backend, route.path)
+        return [route._replace(path=path) for path in paths]
 
     def _paths_at(self, service: Key, prefix: str) -> list[str]:
         """Return the prefix, and the paths below it that an nginx behind the Service passes on."""
@@ -201,6 +225,13 @@ def example_of(pattern: str) -> str:
         return "/"
     start, rest = found[1], found[2] or ""
     return f"{start}/" if rest.startswith("(/") and not start.endswith("/") else start
+
+
+def _plain_paths(rule: Obj) -> list[str]:
+    """Return the paths of an HTTPRoute's rule that match a GET request without headers and parameters."""
+    plain = (each for each in rule["matches"] if not (each["headers"] or each["queryParams"]))
+    paths = [example_of(each["path"]["value"]) for each in plain if each["method"] in ("", "GET")]
+    return paths if rule["matches"] else ["/"]
 
 
 def _usable(paths: list[str]) -> tuple[str, ...]:

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 ENTRIES_MAX = 100  # of each list, so that the ConfigMap stays below its limit of 1 MiB
 FILE_MAX = 200  # characters
-ENTRY_KINDS = ("Service", "Ingress", "HTTPRoute")
+ENTRY_KINDS = ("Service", "Ingress", "HTTPRoute", "Gateway")
 
 NEW_NAMESPACES = noted("These namespaces are not in the input, so the simulator creates them: {verbatim}.")
 

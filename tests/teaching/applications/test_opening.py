@@ -1,17 +1,28 @@
 """An import runs an application as its author's cluster would, and keeps its mistakes."""
 
 import io
+import re
 import zipfile
 
 import pytest
 import yaml
 
 from core.analysis.resilience.manifests import BadInput
+from core.lib.kube.users import GROUPS_MAX
 from core.teaching.applications import setup
 from core.teaching.applications.assumptions import assumptions_of
 from core.teaching.applications.entry_points import example_of
 from core.teaching.scripts.virtual_cluster import ScriptFailed
-from tests.support.teaching.applications import QUIZ, imported, outcomes, quiz_with, sentences, stories, workload
+from tests.support.teaching.applications import (
+    QUIZ,
+    current_view,
+    imported,
+    outcomes,
+    quiz_with,
+    sentences,
+    stories,
+    workload,
+)
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -40,6 +51,23 @@ metadata: {name: shop}
 spec:
   parentRefs: [{name: public}]
   rules: [{matches: [{path: {value: /cart}}], backendRefs: [{name: web, port: 80}]}]
+"""
+ADMIN_RULE = """\
+    - host: admin.example
+      http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: admin, port: {number: 80}}}}]}
+"""
+SECOND_HOST = INGRESS + ADMIN_RULE
+ROUTE_WITH_HOST = """\
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata: {name: shop}
+spec:
+  parentRefs: [{name: public}]
+  rules:
+    - {matches: [{path: {value: /cart}}], backendRefs: [{name: admin, port: 80}]}
+    - {matches: [{path: {value: /beta}, headers: [{name: beta, value: "1"}]}], backendRefs: [{name: web, port: 80}]}
+  hostnames: [admin.example]
 """
 POLICY = """\
 ---
@@ -94,6 +122,19 @@ def test_three_tiers_open_from_a_zip_and_fail_without_their_database():
         assert outcomes(cluster) == {"error"}
         (story,) = stories(cluster)
         assert "StatefulSet db is scaled to 0 replicas" in story
+
+
+def test_the_story_names_a_database_that_shares_its_lost_node_with_its_caller():
+    with imported(QUIZ) as cluster:
+        nodes = {each["metadata"]["name"]: each["spec"]["nodeName"] for each in cluster.all("pods", "default")}
+        node = nodes.pop("db-0")
+        assert any(name.startswith("api-") and each == node for name, each in nodes.items())
+        cluster.act("kill", f"node/{node}")
+        assert outcomes(cluster).isdisjoint(SUCCESS)
+        assert f"Requests still went to db-0, although its node {node} is down." in stories(cluster)[0]
+        cluster.run(40)
+        assert outcomes(cluster) == {"error"}
+        assert "Service db has no ready endpoints." in stories(cluster)[0]
 
 
 @pytest.mark.parametrize(
@@ -178,8 +219,34 @@ def test_a_route_gets_the_gateway_api_and_its_gateway():
     with imported({"all.yaml": workload("web", OWN.format("web"), 80) + ROUTE}) as cluster:
         assert sentences(cluster, "add-on") == ["The Gateway API is installed."]
         assert "Pod: web-" in cluster.shell("curl -s 198.51.100.10/cart").output
-        assert [each.rpartition(" ")[2] for each in sentences(cluster, "users")] == ["/cart"]
+        assert sentences(cluster, "users") == ["Users send 5 requests per second to Gateway public: /cart"]
         assert (outcomes(cluster), stories(cluster)) == (SUCCESS, [])
+
+
+def _admin_succeeds(cluster):
+    cluster.run(20)
+    edges = current_view(cluster).recent_traffic.edges
+    return any(each.target == "Service/default/admin" and each.requests > each.failed for each in edges)
+
+
+@pytest.mark.parametrize("route", [SECOND_HOST, ROUTE_WITH_HOST], ids=["Ingress", "HTTPRoute"])
+def test_users_take_the_route_of_each_host(route):
+    servers = "".join(workload(name, OWN.format(name), 80) for name in ("web", "api", "admin"))
+    with imported({"all.yaml": servers + route}) as cluster:
+        assert "admin.example/" in sentences(cluster, "users")[0]
+        assert _admin_succeeds(cluster)
+        assert (outcomes(cluster), stories(cluster)) == (SUCCESS, [])
+    with imported({"all.yaml": servers + re.sub(r"(name: admin, port: \D*)80", r"\g<1>81", route)}) as cluster:
+        assert not _admin_succeeds(cluster)
+        assert any("81" in story for story in stories(cluster))
+
+
+def test_a_backend_beyond_the_limit_of_paths_gets_its_users_directly():
+    rules = "".join(ADMIN_RULE.replace("admin.example", f"{number}.example") for number in range(GROUPS_MAX))
+    servers = "".join(workload(name, OWN.format(name), 80) for name in ("web", "api", "admin", "last"))
+    with imported({"all.yaml": servers + INGRESS + rules + ADMIN_RULE.replace("admin", "last")}) as cluster:
+        assert sentences(cluster, "users")[1].endswith("to Service last: /")
+        assert outcomes(cluster) == SUCCESS
 
 
 def test_the_assumptions_follow_changes_of_the_cluster():

@@ -1,7 +1,7 @@
 """Steady load from outside the cluster: the `load` fault, and the users that an annotation declares.
 
 This only tells the kernel which flows there are (`core.linux.kernel.load`). Requests to a Service enter at the running
-nodes and follow their iptables rules. Requests to an Ingress go to the ingress controller.
+nodes and follow their iptables rules. Requests to an Ingress or a Gateway go to its address.
 """
 
 from collections.abc import Callable, Iterator
@@ -9,6 +9,9 @@ from math import floor
 
 from core.kubernetes.client import Agenda, Informers, Reconciler
 from core.lib.kube import users
+from core.lib.kube.gateways import GATEWAYS
+from core.lib.kube.gateways.listeners import PROTOCOLS, covers, listeners_of
+from core.lib.kube.gateways.specs import addresses_of
 from core.lib.kube.ingresses import INGRESSES, ingress_address
 from core.lib.kube.objects import Key, Obj, annotations_of, key_of
 from core.lib.kube.rates import parse_rate
@@ -55,7 +58,7 @@ class Traffic:
         self._set_flows()
 
     def update(self) -> None:
-        """Follow the changes of Services and Ingresses."""
+        """Follow the changes of the objects that can have users."""
         if self._is_outdated:
             self._set_flows()
 
@@ -87,25 +90,46 @@ class Traffic:
             for obj in self._annotated(resource):
                 if obj["metadata"]["uid"] in self._arrival.waiting:
                     continue
-                for stages, path in users.users_of(obj):
-                    is_ingress = resource == INGRESSES
-                    call = self._ingress_call(obj, path) if is_ingress else self._service_call(key_of(obj), path)
-                    yield Flow([call], stages=stages)
+                for group in users.users_of(obj):
+                    if call := self._call_of(resource, obj, group):
+                        yield Flow([call], stages=group.stages)
 
-    def _service_call(self, key: Key, path: str) -> Call:
+    def _call_of(self, resource: str, obj: Obj, group: users.Users) -> Call | None:
+        if resource == INGRESSES:
+            return self._ingress_call(obj, group)
+        if resource == GATEWAYS:
+            return self._gateway_call(obj, group)
+        return self._service_call(key_of(obj), group.path, group.host)
+
+    def _service_call(self, key: Key, path: str, host: str = "") -> Call:
         service = self.informers("services").get(*key) or {"spec": {}}
         port: Obj = next(iter(service["spec"].get("ports") or ()), {})
         is_http = NOT_HTTP.isdisjoint((port.get("port"), port.get("targetPort")))
-        return Call(str(key), 0, _request(key.name, path) if is_http else "", timeout=TIMEOUT)
+        return Call(str(key), 0, _request(host or key.name, path) if is_http else "", timeout=TIMEOUT)
 
-    def _ingress_call(self, ingress: Obj, path: str) -> Call:
-        """The users ask for the host of the first rule, at the Ingress's address."""
+    def _ingress_call(self, ingress: Obj, group: users.Users) -> Call:
+        """By default, the users ask for the host of the first rule."""
         address = ingress_address(ingress)
         rule: Obj = next(iter(ingress["spec"].get("rules") or ()), {})
-        host = rule.get("host", address).replace("*", "www")
+        host = group.host or rule.get("host", address).replace("*", "www")
         tls = host if ingress["spec"].get("tls") else None
+        return Call(self._owner_of(address), HTTPS if tls else HTTP, _request(host, group.path), tls, TIMEOUT)
+
+    def _gateway_call(self, gateway: Obj, group: users.Users) -> Call | None:
+        """The users prefer a listener for their host, and then HTTPS, to which an HTTP listener often only redirects."""
+        addresses = addresses_of(gateway)
+        listeners = [each for each in listeners_of(gateway) if each["protocol"] in PROTOCOLS]
+        if not (addresses and listeners):
+            return None
+        host = group.host or listeners[0]["hostname"].replace("*", "www") or addresses[0]
+        listener = max(listeners, key=lambda each: (covers(each["hostname"], host), each["protocol"] == "HTTPS"))
+        tls = host if listener["protocol"] == "HTTPS" else None
+        return Call(self._owner_of(addresses[0]), listener["port"], _request(host, group.path), tls, TIMEOUT)
+
+    def _owner_of(self, address: str) -> str:
+        """An installed controller can publish the cluster IP of its Service."""
         owners = (str(key_of(each)) for each in self.informers("services") if each["spec"].get("clusterIP") == address)
-        return Call(next(owners, address), HTTPS if tls else HTTP, _request(host, path), tls, TIMEOUT)
+        return next(owners, address)
 
 
 def _request(host: str, path: str) -> str:

@@ -132,6 +132,6 @@ def _last_worker(view: ClusterView) -> str:
 
 def _user_fields(obj: Obj) -> tuple[tuple[int | str, str], ...]:
     """An empty pair of fields adds a path."""
-    groups: list[tuple[int | str, str]] = [(int(peak_rate(each.stages)), each.path) for each in users_of(obj)]
+    groups: list[tuple[int | str, str]] = [(int(peak_rate(each.stages)), each.target) for each in users_of(obj)]
     groups.append(("", ""))
     return tuple(groups[:GROUPS_MAX])

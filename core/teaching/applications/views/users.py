@@ -1,4 +1,4 @@
-"""Saves the form for the users of an entry point, as the annotation of its Service or Ingress."""
+"""Saves the form for the users of an entry point, as the annotation of its object."""
 
 from http import HTTPStatus
 
@@ -24,7 +24,7 @@ def set_users(request: HtmxHttpRequest, name: str) -> HttpResponse:
     client = Client.of(cluster_named(name), person(request))
     target = Target.at(request.POST.get("target", ""), client.registry)
     if target.row.name not in RESOURCES:
-        raise BadRequest(tr("only a Service or an Ingress can have users"))
+        raise BadRequest(tr("only a Service, an Ingress or a Gateway can have users"))
     change(client, target, {"metadata": {"annotations": {USERS: _annotation(request.POST)}}}, "kubectl-annotate")
     return with_notification(HttpResponse(status=HTTPStatus.NO_CONTENT), f"{target} annotated")
 

@@ -103,14 +103,14 @@ def _plain(path: str | None) -> str:
 
 
 def _of_ingress(ingress: Obj, objects: Objects) -> Iterator[EntryPoint]:
-    """Users call the host of the first rule."""
+    """Users who name no host call that of the first rule."""
     spec, panel = ingress["spec"], f"object/{INGRESSES}"
     secured = [host for entry in spec.get("tls") or () for host in entry.get("hosts") or ()]
     for number, rule in enumerate(spec.get("rules") or [{}]):
         host = rule.get("host") or ingress_address(ingress)
         offer = Offer(Kind.INGRESS, "https" if any(covers(each, host) for each in secured) else "http", host)
-        if number == 0:
-            yield from _entries(offer, ingress, panel, [each.path for each in users_of(ingress)], has_users=True)
+        called = [each.path for each in users_of(ingress) if (covers(host, each.host) if each.host else number == 0)]
+        yield from _entries(offer, ingress, panel, called, has_users=True)
         paths = [_plain(each.get("path")) for each in (rule.get("http") or {}).get("paths") or [{}]]
         yield from _entries(offer, ingress, panel, paths)
 

@@ -11,7 +11,6 @@ from django.db.models import Q, QuerySet
 from core.journal.actors import TEACHER
 from core.journal.events import EdgeCount, RequestsCounted
 from core.lib.kube import users
-from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.objects import key_of
 from core.lib.kube.rates import peak_rate
 from core.lib.kube.requests import ADMIN, BY_INSTRUCTOR, SERVICE_ACCOUNT
@@ -148,13 +147,13 @@ def _read_initial_users(series: Series, cluster: Cluster) -> None:
 
 
 def _users_in(resource: str, value: str) -> tuple[str, Rates]:
-    """Return the name that the request counts have for a stored Service or Ingress, and the rates of its users."""
+    """Return the name that the request counts have for a stored object, and the rates of its users."""
     obj = orjson.loads(value)
     rates: Rates = {}
-    for stages, path in users.users_of(obj):
-        rates[path] = rates.get(path, 0.0) + peak_rate(stages)
+    for group in users.users_of(obj):
+        rates[group.target] = rates.get(group.target, 0.0) + peak_rate(group.stages)
     key = key_of(obj)
-    return f"{'Ingress' if resource == INGRESSES else 'Service'}/{key.namespace}/{key.name}", rates
+    return f"{users.KINDS[resource]}/{key.namespace}/{key.name}", rates
 
 
 def _read_checks(series: Series, run: LabRun, began: float) -> None:
