@@ -53,7 +53,7 @@ def of_subject(view: View, address: str, unless_caused_by: Collection[str] = ())
     headline = answer.symptom.statement_about(name)
     if any(clause.is_further for clause in answer.clauses):  # the Pod's status can come from any of them
         headline = tr("{subject} has several failing containers", subject=name)
-    return Outlook(address, f"{headline}.", _root_cause(chain), next(iter(steps), None))
+    return Outlook(address, f"{headline}.", root_cause(chain), next(iter(steps), None))
 
 
 def of_component(view: View, part: Part) -> Outlook | None:
@@ -70,7 +70,7 @@ def _without_age(unavailability: Unavailability) -> str:
     return sentence(str(replace(unavailability, age=None)))
 
 
-def _root_cause(chain: Chain) -> str:
+def root_cause(chain: Chain) -> str:
     """The last failing clause about the present. If several etcd members fail, each is a part of the cause."""
     present = [clause for clause in chain.clauses if clause.evidence.at is None and not clause.is_further]
     failing = [clause for clause in present if clause.verdict == Verdict.FAILS] or present

@@ -12,8 +12,11 @@ from core.analysis.readmodel.secrecy import CAUSES
 from core.analysis.references.model import Kind
 from core.analysis.references.stand_ins import infer
 from core.analysis.references.table import references_of
+from core.journal.events import RequestsCounted
 from core.lib.kube.stand_ins import Call, Evidence, StandIn, configmaps_of
 from core.web.dashboard.application.traffic_map import traffic_map
+from core.web.dashboard.inspect.explaining import explained
+from core.web.dashboard.inspect.panel import Panel, well
 from core.web.dashboard.outlook import outlook_of
 from tests.support.analysis.incidents.fix_cases import play
 from tests.support.analysis.incidents.manifests import create, manifest, service, workload
@@ -123,6 +126,25 @@ def test_each_explanation_follows_the_calls_to_the_database(outage):
     assert re.search(r"\bdb\b", f"{line.headline} {line.detail}")
     assert story_of(view, incident).steps[0].text == assumed
     assert statuses(view).items() >= {("front", "errors from api"), ("api", "cannot reach db"), ("db", status)}
+    headline = explained(view, SUBJECTS[1], Panel("", "", "net", well(""))).why.text
+    assert re.search(r"\bdb\b|worker-2", headline.partition("is an assumption")[2])
+
+
+def test_a_failed_lookup_does_not_explain_the_next_outage():
+    play(world := three_tiers(), "delete service db", 10)
+    assert "DNS lookup failed" in asked(view_of(world), SUBJECTS[1])[0]
+    play(world, "expose deploy db --port 5432", 3)
+    inject(world, "kill node/worker-2")
+    world.run(12)
+    text = asked(view_of(world), SUBJECTS[1])[0]
+    assert "worker-2" in text
+    assert "DNS lookup failed" not in text
+
+
+def test_users_get_the_status_that_a_stand_in_sends():
+    command("scale deploy db --replicas=0", world := three_tiers())
+    (newest,) = view_of(world).journal(RequestsCounted, most=1)
+    assert {(row.page, row.status) for row in newest.event.pages} == {("/api/questions", 500)}
 
 
 @pytest.mark.parametrize(

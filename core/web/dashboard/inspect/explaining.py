@@ -9,6 +9,7 @@ from dataclasses import replace
 from core.analysis.incidents.explanations import explain_symptom, notices_beside
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.why.answer import Chain, Evidence
+from core.analysis.why.outlook import root_cause
 from core.analysis.why.subjects import UnknownSubject
 from core.lib.language import tr
 from core.web.dashboard.inspect.notice_rows import FURTHER_NOTICES, LEADING_NOTICES, notice_rows
@@ -36,6 +37,10 @@ def with_chain(view: ClusterView, address: str, panel: Panel, chain: Chain) -> P
     reasons, steps = linked(view, chain, address)
     if panel.why.is_wrong:
         return replace(panel, reasons=Reasons(None, reasons, steps, chain.advice))
+    if chain.clauses[0].is_assumption and chain.is_wrong:  # below an assumption, the cause would be out of sight
+        cause = next((each.text for each in chain.clauses[1:] if each.mismatch), "") or root_cause(chain)
+        why = Why(f"{chain.question} {reasons[0].text} {cause}", is_wrong=True)
+        return replace(panel, why=why, reasons=Reasons(None, reasons[1:], steps, chain.advice))
     first, *others = reasons
     why = Why(f"{chain.question} {first.text}", chain.is_wrong)
     return replace(panel, why=why, reasons=Reasons(first, tuple(others), steps, chain.advice))
