@@ -43,6 +43,16 @@ class PathCount(NamedTuple):
     requests: int
 
 
+class PageCount(NamedTuple):
+    """Requests from outside for one URL path that ended in the same way. `status` is 0 without a response."""
+
+    service: str
+    page: str
+    outcome: str
+    status: int
+    requests: int
+
+
 class EdgeCount(NamedTuple):
     """Requests from one group of Pods to another, each as `Kind/namespace/name`. `source` is empty for outside clients.
 
@@ -70,7 +80,8 @@ class RequestsCounted(JournalEvent):
     than a factor of two, or are all under 1 ms. `paths` has up to 40 rows of client Pod, Service, server Pod, outcome
     and number, and includes requests that went directly to a Pod. `edges` has up to 400 rows for the traffic map:
     caller, Ingress or Gateway, and target, each as `Kind/namespace/name`, then requests, failures, mean latency,
-    retries, the NetworkPolicies that dropped requests, and the refusals, which that mean leaves out.
+    retries, the NetworkPolicies that dropped requests, and the refusals, which that mean leaves out. While steady load
+    from outside fails at a Service, `pages` has up to 40 rows of Service, URL path, outcome, HTTP status and number.
     The event log does not show these entries."""
 
     kind = "traffic"
@@ -79,6 +90,11 @@ class RequestsCounted(JournalEvent):
     counts: tuple[RequestCount, ...] = each(RequestCount._make)
     paths: tuple[PathCount, ...] = each(PathCount._make)
     edges: tuple[EdgeCount, ...] = each(lambda row: EdgeCount(*row))
+    pages: tuple[PageCount, ...] = each(PageCount._make)
+
+    def to_wire(self) -> dict[str, Any]:
+        """Leave out `pages` if it is empty, as it is in most entries."""
+        return {name: value for name, value in JournalEvent.to_wire(self).items() if value or name != "pages"}
 
 
 @dataclass(frozen=True, slots=True)

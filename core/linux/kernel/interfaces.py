@@ -158,6 +158,7 @@ class Exchange(NamedTuple):
     `via` and `policy` are those of its `Route`. `attempt` is the number of the retry. `spans` are the server's side, each
     as [kind, start, duration, detail] in microseconds (`traces.py`). An example of steady load has the weight 0.
     The last of several connections ends `period` seconds after `time`, within the same second.
+    `page` is the requested path, and is set only for steady load from outside the cluster.
     """
 
     time: float
@@ -173,6 +174,7 @@ class Exchange(NamedTuple):
     spans: Sequence[list[Json]] = ()
     attempt: int = 0
     period: float = 0.0
+    page: str = ""
 
 
 class Cost(NamedTuple):

@@ -55,6 +55,14 @@ def test_requests_are_counted_by_second_outcome_and_latency() -> None:
     assert (entry.start, entry.end) == (5.1, 6.5)
 
 
+def test_pages_are_recorded_only_for_a_service_that_fails() -> None:
+    working = [exchange(5.1, page="/"), exchange(5.1, page="/", service="default/other")]
+    assert "pages" not in written(working)[0].to_wire()
+    (entry,) = written([*working, exchange(5.2, status=502, page="/api/", weight=2)])
+    assert entry.pages == (("default/web", "/", "success", 200, 1), ("default/web", "/api/", "error", 502, 2))
+    assert RequestsCounted.from_wire(entry.to_wire()) == entry
+
+
 @pytest.mark.parametrize(("speed", "most"), [(1, 63), (60, 6)])
 def test_a_minute_of_dense_traffic_takes_few_entries_and_loses_nothing(speed: int, most: int) -> None:
     entries = written([exchange(tenth / 10) for tenth in range(600)], speed, save_each=True)

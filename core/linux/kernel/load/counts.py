@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from http import HTTPStatus
 from math import floor
 
-from core.lib.kube.failed_calls import Cause, FailedCall, unrouted_call
+from core.lib.kube.failed_calls import Cause, FailedCall, request_path, unrouted_call
 from core.lib.kube.stops import Stop
 from core.linux.kernel.interfaces import CLOSED, REFUSED, TCP, Exchange, failed_connection, outcome_of
 from core.linux.kernel.load.model import Destination, Graph
@@ -74,12 +74,13 @@ def _rates_of(graph: Graph) -> Iterator[tuple[Exchange, float, float]]:
     for handler in graph.handlers:
         for step in handler.steps:
             first = handler.served * step.reach
+            page = "" if handler.task.pod.name else request_path(step.call.data)
             for attempt, rate in enumerate((first, first * (step.attempts - 1))):
                 for route, (share, outcome, status, seconds) in step.results if rate else ():
                     if rate * share and (route.service or route.pod_name):
                         names = handler.task.pod.name, route.pod_name, route.service
                         exchange = Exchange(
-                            0.0, *names, outcome, status, 0.0, 0, route.via, route.policy, attempt=attempt
+                            0.0, *names, outcome, status, 0.0, 0, route.via, route.policy, attempt=attempt, page=page
                         )
                         yield exchange, rate * share, seconds
 

@@ -18,6 +18,7 @@ from core.linux.kernel.tables import KernelTables
 from core.linux.kernel.task import Task
 from core.linux.kernel.traces import SERVER_ERROR
 
+OWN_CALLS = frozenset({"responses", "stand_in_calls", "database"})  # settings of a server that calls, and is no proxy
 WALKS_AT_ONCE = 200
 TOO_MANY_PATHS = f"steady load can take {EDGES_MAX} paths between Pods in the simulator"
 
@@ -166,7 +167,7 @@ class Builder:
 
     def _handler(self, key: Key, task: Task, destination: Destination, tls: str | None) -> Handler:
         profile, server = self.profiles.get(key, task, destination, tls), self.server(task)
-        failure = SERVER_ERROR if "responses" in task.spec.application else 0
+        failure = 0 if OWN_CALLS.isdisjoint(task.spec.application) else SERVER_ERROR
         handler = Handler(task, server, profile.outcome, profile.status, failure, profile.cpu, profile.delay)
         self._open.append(key)
         for call, pause in zip(profile.calls, profile.pauses, strict=True):

@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterator
 from math import inf
 
 from core.journal.events import EdgeCount, Outcome, PathCount, RequestCount, RequestsCounted
-from core.journal.events.traffic import FIRST_ERROR
+from core.journal.events.traffic import FIRST_ERROR, PageCount
 from core.journal.traffic import is_refusal, merged_edges
 from core.kubernetes.client import Agenda, Reconciler
 from core.kubernetes.etcd import Transaction
@@ -24,7 +24,7 @@ from core.simulator.engine.nodes.request_examples import RequestExamples
 
 ENTRIES_PER_SECOND = 3  # of wall time
 BURST = 3  # entries that can follow each other without a pause
-PATHS_MAX, EDGES_MAX = 40, 400  # in one entry
+PATHS_MAX, EDGES_MAX, PAGES_MAX = 40, 400, 40  # in one entry
 
 
 class RequestCounts:
@@ -39,6 +39,7 @@ class RequestCounts:
         self._requests: Counter[tuple[int, str, str, int]] = Counter()  # by second, Service, outcome and latency class
         self._millis: dict[tuple[int, str, str, int], float] = {}
         self._paths: Counter[tuple[str, str, str, str]] = Counter()
+        self._pages: Counter[tuple[str, str, str, int]] = Counter()
         self._edges: dict[tuple[str, ...], list[int]] = {}  # see `_grouped_edges`
         self._start, self._end = inf, -inf
         self._next_write = -inf
@@ -67,6 +68,8 @@ class RequestCounts:
             key = int(exchange.time), exchange.service, outcome, int(millis).bit_length()
             self._requests[key] += weight
             self._millis[key] = self._millis.get(key, 0.0) + millis * weight
+            if exchange.page:
+                self._pages[exchange.service, exchange.page, outcome, exchange.status] += weight
 
     def count_failure(self, call: FailedCall, calls: float, start: float, end: float) -> None:
         """Add calls that failed between two virtual times."""
@@ -109,10 +112,17 @@ class RequestCounts:
             busiest = {(path.service, path.pod): path for path in reversed(paths)}
             paths.sort(key=lambda path: path.outcome == Outcome.SUCCESS and path != busiest[path.service, path.pod])
         edges = tuple(merged_edges(self._grouped_edges(now))[:EDGES_MAX])
-        transaction.record(RequestsCounted(self._start, self._end, tuple(counts), tuple(paths[:PATHS_MAX]), edges))
-        for pending in (self._requests, self._millis, self._paths, self._edges):
+        rows = tuple(counts), tuple(paths[:PATHS_MAX]), edges, self._pages_of_failing_services()
+        transaction.record(RequestsCounted(self._start, self._end, *rows))
+        for pending in (self._requests, self._millis, self._paths, self._edges, self._pages):
             pending.clear()
         self._start, self._end = inf, -inf
+
+    def _pages_of_failing_services(self) -> tuple[PageCount, ...]:
+        """These rows include the successes, so that the Browser pane can tell a working page from a failing one."""
+        pages = [PageCount(*key, n) for key, n in sorted(self._pages.items())]
+        failing = {page.service for page in pages if page.outcome != Outcome.SUCCESS}
+        return tuple(page for page in pages if page.service in failing)[:PAGES_MAX]
 
 
 def outcome_of(exchange: Exchange) -> str:
