@@ -1,5 +1,6 @@
 """What an example request shows about a Service that the counts do not."""
 
+import re
 from collections.abc import Iterator
 
 from core.analysis.references.calls import pods_in
@@ -25,8 +26,16 @@ WALL_AGE_MAX = 6.0  # seconds of wall time, because a fast clock keeps fewer exa
 def failed_lookup(view: View, service: Subject) -> Iterator[Clause]:
     """Name a host that the Service could not resolve. Such a call makes no connection, so it is not counted."""
     request = _newest(view, service, Example.FAILED)
-    if request and (call := _failed_call(request)) and call.outcome == "unresolved":
+    call = _failed_call(request) if request else None
+    if request and call and call.outcome == "unresolved" and not _was_created_since(view, request, call):
         yield _call_clause(view, service, request, call)
+
+
+def _was_created_since(view: View, request: RequestSampled, call: Span) -> bool:
+    """Return whether a Service with the unresolved name is newer than the example, which is then out of date."""
+    names, age = set(re.findall(r"[\w-]+", call.request)), view.now - request.ended / 1000
+    services = (each["metadata"] for each in view.objects.all("services") if each["metadata"]["name"] in names)
+    return any((view.age(each.get("creationTimestamp")) or 0.0) < age for each in services)
 
 
 def own_behavior(view: View, service: Subject, *, is_failing: bool) -> Iterator[Clause]:

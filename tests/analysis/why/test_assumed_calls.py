@@ -130,6 +130,17 @@ def test_each_explanation_follows_the_calls_to_the_database(outage):
     assert re.search(r"\bdb\b|worker-2", headline.partition("is an assumption")[2])
 
 
+def test_a_failed_lookup_does_not_explain_the_next_outage():
+    play(world := three_tiers(), "delete service db", 10)
+    assert "DNS lookup failed" in asked(view_of(world), SUBJECTS[1])[0]
+    play(world, "expose deploy db --port 5432", 3)
+    inject(world, "kill node/worker-2")
+    world.run(12)
+    text = asked(view_of(world), SUBJECTS[1])[0]
+    assert "worker-2" in text
+    assert "DNS lookup failed" not in text
+
+
 def test_users_get_the_status_that_a_stand_in_sends():
     command("scale deploy db --replicas=0", world := three_tiers())
     (newest,) = view_of(world).journal(RequestsCounted, most=1)
