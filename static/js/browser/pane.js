@@ -51,6 +51,10 @@ export class BrowserPane {
       event.preventDefault();
       this.load();
     });
+    root.addEventListener('click', ({ target }) => {
+      if (!(target instanceof HTMLButtonElement && target.matches('.browser-suggestions *'))) return;
+      this.open({ address: target.value });
+    });
     root.addEventListener('change', () => this.draw());
     root.addEventListener('focusin', ({ target }) => target === this.input && this.renewOffers().catch(() => {}));
     root.addEventListener('input', (event) => {

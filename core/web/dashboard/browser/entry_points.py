@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator
+from difflib import SequenceMatcher
 from enum import IntEnum
 from functools import partial
 from typing import NamedTuple
@@ -24,6 +25,7 @@ PLAIN_PATH = re.compile(r"/[\w/-]*(?:\.\w[\w/-]*)*")  # ends where a regular exp
 HTTPS_PORTS = (443, 8443)
 SYSTEM_NAMESPACES = ("kube-system", "kube-public", "ingress-nginx")
 API_SERVICE = Key("default", "kubernetes")
+SUGGESTIONS_MAX = 3
 
 
 class Kind(IntEnum):
@@ -75,6 +77,16 @@ def entry_points(objects: Objects) -> list[EntryPoint]:
     return list(unique.values())
 
 
+def addresses_like(unknown: PageAddress, objects: Objects) -> list[str]:
+    """Return the likeliest address of each of the applications' hosts that are most like a host that was not found."""
+    by_host: dict[str, str] = {}
+    for entry in entry_points(objects):
+        if not _is_system(entry):
+            by_host.setdefault(entry.address.host, entry.address.short)
+    hosts = sorted(by_host, key=lambda host: -SequenceMatcher(None, host, unknown.host).ratio())
+    return [by_host[host] for host in hosts[:SUGGESTIONS_MAX]]
+
+
 def is_offered(view: ClusterView, subject: str) -> bool:
     """Return whether the object of a panel has an entry point. An exam has no Browser pane."""
     panel, *key = subject.rsplit("/", 2)
@@ -85,9 +97,12 @@ def is_offered(view: ClusterView, subject: str) -> bool:
     return any(unreadable.chain_each(partial(read, objects=view.objects), [obj] if obj else []))
 
 
+def _is_system(entry: EntryPoint) -> bool:
+    return entry.key.namespace in SYSTEM_NAMESPACES or entry.key == API_SERVICE
+
+
 def _rank(entry: EntryPoint) -> tuple[object, ...]:
-    is_system = entry.key.namespace in SYSTEM_NAMESPACES or entry.key == API_SERVICE
-    return not entry.has_users, is_system, entry.kind, entry.address.target != "/", entry.key
+    return not entry.has_users, _is_system(entry), entry.kind, entry.address.target != "/", entry.key
 
 
 def _entries(offer: Offer, obj: Obj, panel: str, paths: list[str], *, has_users: bool = False) -> Iterator[EntryPoint]:

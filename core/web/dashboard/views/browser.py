@@ -40,7 +40,7 @@ def pane(request: HttpRequest, name: str) -> HttpResponse:
 @require_POST
 def load(request: HttpRequest, name: str) -> HttpResponse:
     """Load the field `address` once, and return what the pane shows. A refusal is plain text."""
-    from core.web.dashboard.browser import loading, results, transport  # on first use, like the panels
+    from core.web.dashboard.browser import entry_points, loading, results, transport  # on first use, like the panels
 
     cluster = cluster_named(name)
     if (address := parse_address(request.POST.get("address", ""))) is None:
@@ -55,6 +55,8 @@ def load(request: HttpRequest, name: str) -> HttpResponse:
     result = results.result_of(view, loaded, is_paused=is_paused)
     document = result.document and signing.dumps(result.document.html, salt=_salt(name), compress=True)
     context = {"cluster": cluster, "result": result, "document": document, "time": view.now}
+    if loaded.problem is loading.Problem.NAME_NOT_FOUND:
+        context["suggestions"] = entry_points.addresses_like(loaded.address, view.objects)
     return render(request, "dashboard/browser/result.html", context)
 
 

@@ -86,8 +86,9 @@ def test_a_page_is_confined_and_fails_with_its_database(page: Page, empty_machin
 
     page.get_by_role("button", name="Pause the clock").click()
     expect(page.get_by_role("button", name="Resume the clock")).to_be_visible()
-    address.fill("cart")
+    address.fill("kart")
     address.press("Enter")
+    pane.get_by_role("button", name="cart", exact=True).press("Enter")
     expect(shown).to_contain_text("Answered by cart on worker-")
     page.goto("about:blank")
     cluster.delete()

@@ -63,6 +63,12 @@ def test_without_its_database_the_page_fails_and_why_names_it(shop):
     assert "link is damaged" in Client().get(f"/clusters/{shop.cluster.name}/inspect/{why}x").text
 
 
+def test_an_unknown_name_offers_the_most_similar_addresses(shop):
+    offered = re.findall(r'type="button" value="([^"]+)"', load(shop, "shpo.example.com").text)
+    assert offered[0].startswith("shop.example.com")
+    assert len(offered) == 3
+
+
 def test_a_long_response_is_cut(shop):
     command = "sh", "-c", f"head -c {2 * PREVIEW_BYTES_MAX} /dev/zero | tr '\\0' x > /usr/share/nginx/html/long.txt"
     for pod in shop.all("pods", "default"):
