@@ -1,6 +1,7 @@
 // @ts-check
 // The Browser pane. It sends one request for each of your actions, and otherwise only reads the feed's `traffic` events.
 /** @import {Entry} from '../model/service-traffic.js' */
+/** @import {Users} from './users.js' */
 import { token } from '../commands.js';
 import { html, setText } from '../dom.js';
 import { tr } from '../language.js';
@@ -34,6 +35,8 @@ export class BrowserPane {
   /** @type {HTMLElement | null} A page that stands for what the users get. */
   message = null;
   shown = '';
+  /** The outcome and status that `message` shows. */
+  failure = '';
   wasOutage = false;
   loads = 0;
 
@@ -120,7 +123,7 @@ export class BrowserPane {
 
   /** @type {(result: HTMLElement, frameName: string) => void} */
   show(result, frameName) {
-    const { address, service = '', failed } = result.dataset;
+    const { address, service = '', path, failed } = result.dataset;
     const results = this.find('.browser-results');
     if (failed === undefined) this.working = result;
     else if (this.working?.dataset.address !== address) this.working = null;
@@ -133,7 +136,8 @@ export class BrowserPane {
     for (const link of this.root.querySelectorAll('option[data-link]')) link.remove();
     this.find('datalist').append(result.querySelector('template')?.content ?? '');
     if (address) this.input.value = address;
-    Object.assign(this, { own: result, shown: '', wasOutage: Boolean(usersOf(this.entries, service)?.outcome) });
+    const wasOutage = Boolean(usersOf(this.entries, service, path)?.outcome);
+    Object.assign(this, { own: result, shown: '', wasOutage });
     this.draw();
   }
 
@@ -154,34 +158,45 @@ export class BrowserPane {
 
   draw() {
     if (!this.own) return;
-    const { service = '', time, failed } = this.own.dataset;
+    const { service = '', path, time, failed } = this.own.dataset;
     const isFollowing = Boolean(service) && this.find('.browser-follow input').matches(':checked');
-    const users = isFollowing ? usersOf(this.entries, service) : null;
+    const users = isFollowing ? usersOf(this.entries, service, path) : null;
     this.wasOutage ||= Boolean(users?.outcome);
     const own = { time: Number(time), hasFailed: failed !== undefined, wasOutage: this.wasOutage };
     if (this.shown === 'recovery' && users?.outcome) own.hasFailed = false; // your failure belongs to an earlier outage
     const shown = shownOf(own, users);
-    if (shown !== this.shown && !(this.shown === 'failure' && users?.outcome))
-      this.switchTo(shown, users?.outcome ?? '');
+    const failure = users?.outcome ? `${users.outcome} ${users.status}` : '';
+    if (this.shown === 'failure' && failure) {
+      if (failure !== this.failure) this.switchTo('failure', users);
+    } else if (shown !== this.shown) this.switchTo(shown, users);
+    this.failure = failure;
     this.find('.browser-users').hidden = !isFollowing;
     const hasWhy = Boolean(this.root.querySelector('.browser-result:not([hidden]) .browser-why'));
     drawStrip(this.find('.browser-users'), users, service, hasWhy);
   }
 
-  /** @type {(shown: string, outcome: string) => void} */
-  switchTo(shown, outcome) {
+  /** @type {(shown: string, users: Users | null) => void} */
+  switchTo(shown, users) {
     const results = this.find('.browser-results');
+    const hadFocus = results.contains(document.activeElement);
     this.shown = shown;
     this.message?.remove();
     this.message = null;
-    if (shown === 'failure') this.message = failurePage(outcome);
+    if (shown === 'failure' && users) {
+      const { host = '', service = '' } = this.own?.dataset ?? {};
+      const template = /** @type {HTMLTemplateElement} */ (this.find('template[data-reasons]'));
+      this.message = failurePage(template, users, { host, service });
+    }
     if (shown === 'recovery' && !this.working) {
       this.message = messagePage(tr('The page works again for your users'), tr('Load it again to see it.'));
     }
     if (this.message) results.append(this.message);
     const page = /** @type {HTMLElement} */ (this.message ?? (shown === 'own' ? this.own : this.working));
     for (const each of results.children) each.toggleAttribute('hidden', each !== page);
+    const why = /** @type {HTMLElement | null} */ (page.querySelector('.browser-why'));
+    if (hadFocus) (why ?? this.find('.browser-bar button')).focus();
+    const title = `${page.dataset.title}.`;
     const detail = page.querySelector('.browser-message p, .browser-status p')?.textContent?.trim() ?? '';
-    setText(this.find('[role=status]'), `${page.dataset.title}. ${detail}`);
+    setText(this.find('[role=status]'), detail.startsWith(title) ? detail : `${title} ${detail}`);
   }
 }

@@ -16,14 +16,31 @@ const OUTCOMES = {
   closed: () => tr('The server closes the connection without a response.'),
 };
 
-/** @type {(title: string, text: string, hasFailed?: boolean) => HTMLElement} */
-export function messagePage(title, text, hasFailed = false) {
+/** @type {(title: string, text: string) => HTMLElement} */
+export function messagePage(title, text) {
   const page = html('div', { class: 'browser-page browser-message' }, html('h2', {}, title), html('p', {}, text));
-  return html('div', { class: 'browser-result', 'data-title': title, ...(hasFailed && { 'data-failed': '' }) }, page);
+  return html('div', { class: 'browser-result', 'data-title': title }, page);
 }
 
-/** @param {string} outcome */
-export const failurePage = (outcome) => messagePage(tr('The page fails for your users'), OUTCOMES[outcome](), true);
+/**
+ * Returns the error page that the users get. The record has no body, so an HTTP error shows only its status.
+ * @param {HTMLTemplateElement} template Has the same pages as a load of your own, by outcome.
+ * @param {Users} users
+ * @param {{ host: string, service: string }} target
+ */
+export function failurePage(template, { outcome, status }, { host, service }) {
+  const result = /** @type {HTMLElement} */ (template.content.firstElementChild?.cloneNode(true));
+  for (const page of result.querySelectorAll(`.browser-page:not([data-outcome="${outcome}"])`)) page.remove();
+  const [title, text] = /** @type {NodeListOf<HTMLElement>} */ (result.querySelectorAll('.browser-page > *'));
+  if (status) {
+    title.textContent = `${status} ${JSON.parse(template.dataset.reasons ?? '{}')[status] ?? ''}`.trim();
+    text.replaceWith(html('hr'));
+    title.parentElement?.classList.add('browser-http-error');
+  } else text.textContent = text.textContent.replace('{host}', () => host);
+  result.dataset.title = title.textContent;
+  result.querySelector('.browser-why')?.setAttribute('href', `#service/${service}`);
+  return result;
+}
 
 /** @param {Load} load */
 function cellOf({ pod, outcome, requests }) {
@@ -36,7 +53,9 @@ function cellOf({ pod, outcome, requests }) {
 function captionOf(users, service) {
   if (!users) return tr('No user calls {service}. Load the page again to see a change.', { service });
   if (!users.failedShare) return tr('Last requests to {service}', { service });
-  return tr('Last requests to {service}: {percent} fail', { service, percent: percentText(users.failedShare) });
+  const values = { service, percent: percentText(users.failedShare), paths: users.failedPaths.join(', ') };
+  if (['', '/'].includes(values.paths)) return tr('Last requests to {service}: {percent} fail', values);
+  return tr('Last requests to {service}: {percent} fail, at {paths}', values);
 }
 
 /**

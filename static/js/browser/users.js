@@ -6,34 +6,69 @@ const LOADS_MAX = 14;
 const FAILING_SHARE = 0.2; // below that, as in a rollout, most users still see the page
 
 /** @typedef {{ pod: string, outcome: string, requests: number }} Load The requests of one report with one Pod and outcome. */
-/** @typedef {{ loads: Load[], failedShare: number, outcome: string, time: number }} Users `outcome` is empty unless the page fails. */
+/** @typedef {{ outcome: string, status?: number, requests: number }} Ending */
+/**
+ * @typedef {object} Users
+ * @property {Load[]} loads Of the whole Service, like `failedShare`.
+ * @property {number} failedShare
+ * @property {string[]} failedPaths
+ * @property {string} outcome Empty unless the page fails.
+ * @property {number} status The HTTP status of that failure, or 0.
+ * @property {number} time
+ */
 
-/** @type {(loads: Load[]) => number} */
-const total = (loads) => loads.reduce((sum, { requests }) => sum + requests, 0);
+/** @type {(endings: Ending[]) => number} */
+const total = (endings) => endings.reduce((sum, { requests }) => sum + requests, 0);
+
+/** @type {(endings: Ending[]) => Ending[]} The commonest comes first. */
+const failuresIn = (endings) =>
+  endings.filter(({ outcome }) => outcome !== 'success').sort((one, other) => other.requests - one.requests);
+
+/** @type {(endings: Ending[]) => number} */
+const failedShareOf = (endings) => total(failuresIn(endings)) / total(endings);
 
 /**
  * Returns null if no request to the Service is recorded. Requests from Pods count only if none come from outside.
- * @type {(entries: Entry[], service: string) => Users | null}
+ * @type {(entries: Entry[], service: string, path?: string) => Users | null}
  */
-export function usersOf(entries, service) {
+export function usersOf(entries, service, path = '/') {
   /** @type {(entry: Entry) => PathRow[]} */
   const rowsOf = ({ paths = [] }) => paths.filter((row) => row[1] === service);
   const hasUsers = entries.some((entry) => rowsOf(entry).some(([client]) => !client));
   const reports = entries
-    .map((entry) => ({ entry, loads: loadsOf(rowsOf(entry).filter(([client]) => !hasUsers || !client)) }))
+    .map((entry) => ({
+      time: (entry.start + entry.end) / 2,
+      loads: loadsOf(rowsOf(entry).filter(([client]) => !hasUsers || !client)),
+      pages: (entry.pages ?? [])
+        .filter((row) => row[0] === service)
+        .map(([, page, outcome, status, requests]) => ({ page, outcome, status, requests })),
+    }))
     .filter(({ loads }) => loads.length);
   const newest = reports.at(-1);
   if (!service || !newest) return null;
-  const failed = newest.loads.filter(({ outcome }) => outcome !== 'success');
-  const failedShare = total(failed) / total(newest.loads);
-  const [commonest] = failed.toSorted((one, other) => other.requests - one.requests);
+  const requested = reports.flatMap(({ pages }) => pages.map(({ page }) => page));
+  const nearest = nearestPath(path, requested);
+  const ofPage = reports.map(({ time, loads, pages }) => ({
+    time,
+    endings: pages.length ? pages.filter(({ page }) => !nearest || page === nearest) : loads,
+  }));
+  const { time, endings } = ofPage.findLast((report) => report.endings.length) ?? { time: newest.time, endings: [] };
+  const failure = failedShareOf(endings) >= FAILING_SHARE ? failuresIn(endings)[0] : null;
   return {
     loads: reports.flatMap(({ loads }) => loads).slice(-LOADS_MAX),
-    failedShare,
-    outcome: failedShare >= FAILING_SHARE ? commonest.outcome : '',
-    time: (newest.entry.start + newest.entry.end) / 2,
+    failedShare: failedShareOf(newest.loads),
+    failedPaths: [...new Set(newest.pages.filter(({ outcome }) => outcome !== 'success').map(({ page }) => page))],
+    outcome: failure?.outcome ?? '',
+    status: failure?.status ?? 0,
+    time,
   };
 }
+
+/** @type {(path: string, requested: string[]) => string | undefined} The longest of `requested` that is `path` or above it. */
+const nearestPath = (path, requested) =>
+  requested
+    .filter((each) => `${path}/`.startsWith(each.endsWith('/') ? each : `${each}/`))
+    .sort((one, other) => other.length - one.length)[0];
 
 /** @type {(rows: PathRow[]) => Load[]} The journal lists failures first, but they are the news. */
 const loadsOf = (rows) => rows.map(([, , pod, outcome, requests]) => ({ pod, outcome, requests })).toReversed();

@@ -5,7 +5,8 @@ import { withDetails } from '../series.js';
 
 /** @typedef {[source: string, via: string, target: string, requests: number, failed: number, millis: number, retries: number, policy: string, refused?: number, tone?: string]} EdgeRow */
 /** @typedef {[client: string, service: string, pod: string, outcome: string, requests: number]} PathRow */
-/** @typedef {{ start: number, end: number, paths?: PathRow[], edges?: EdgeRow[], edge_details?: [refused: number, tone: string][] }} Entry */
+/** @typedef {[service: string, page: string, outcome: string, status: number, requests: number]} PageRow */
+/** @typedef {{ start: number, end: number, paths?: PathRow[], pages?: PageRow[], edges?: EdgeRow[], edge_details?: [refused: number, tone: string][] }} Entry */
 /** @typedef {{ start: number, end: number, requests: number, failed: number, millis: number, accepted: number, tone: string }} Count */
 
 /**

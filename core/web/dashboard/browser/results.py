@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 
 from core.analysis.readmodel.cluster_view import ClusterView
+from core.journal.events.traffic import FIRST_ERROR, Outcome
 from core.lib.kube.objects import Key
 from core.lib.kube.pods import node_of
 from core.lib.kube.streams import PREVIEW_BYTES_MAX
@@ -26,6 +27,14 @@ ERROR_PAGES = {
     Problem.NO_RESPONSE: (BROKEN, marked("{host} took too long to respond.")),
     Problem.TOO_MANY_REDIRECTS: (BROKEN, marked("{host} redirected you too many times.")),
 }
+USERS_ERROR_PAGES = {
+    Outcome.ERROR: (BROKEN, marked("{host} responds with an error.")),
+    Outcome.REFUSED: ERROR_PAGES[Problem.REFUSED],
+    Outcome.TIMEOUT: ERROR_PAGES[Problem.NO_RESPONSE],
+    Outcome.UNREACHABLE: ERROR_PAGES[Problem.UNREACHABLE],
+    Outcome.CLOSED: ERROR_PAGES[Problem.CLOSED],
+}
+ERROR_REASONS = {status: reason for status, reason in REASONS.items() if status >= FIRST_ERROR}
 PAUSED = (
     marked("The clock is paused"),
     marked("{host} needs time to respond. Resume the clock, and load the page again."),
@@ -49,14 +58,22 @@ class Result:
     service: str = ""
     why: str = ""
     notes: tuple[str, ...] = ()
+    host: str = ""
+    path: str = ""
+
+
+def users_error_pages() -> list[tuple[str, str, str]]:
+    """Return the outcome, title and text of each page for a recorded failure. The pane fills in `{host}`."""
+    return [(outcome, tr(title), tr(text, host="{host}")) for outcome, (title, text) in USERS_ERROR_PAGES.items()]
 
 
 def result_of(view: ClusterView, load: Load, *, is_paused: bool = False) -> Result:
     """Return only the status while an exercise hides a cause, because an error page can name it."""
     title, text = _headline(load, is_paused=is_paused)
+    host, path = load.address.host, load.address.target.partition("?")[0]
     if view.hidden or (load.has_failed and hides_answers(view)):
         text = text or tr("This exercise shows only the status of a page.")
-        return Result(load.address.short, title, text, load.has_failed, service=load.service)
+        return Result(load.address.short, title, text, load.has_failed, service=load.service, host=host, path=path)
     has_body = load.response is not None and bool(load.response.body.strip())
     document = document_of(load.response) if load.response and has_body else None
     key = Key.parse(load.pod) if load.pod and load.response else None
@@ -76,6 +93,8 @@ def result_of(view: ClusterView, load: Load, *, is_paused: bool = False) -> Resu
         service=load.service,
         why="" if is_paused and load.problem is Problem.NO_RESPONSE else _explanation(view, load),
         notes=tuple(_notes(load, document)),
+        host=host,
+        path=path,
     )
 
 

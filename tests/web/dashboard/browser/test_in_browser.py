@@ -71,8 +71,9 @@ def test_a_page_is_confined_and_fails_with_its_database(page: Page, empty_machin
     expect(pane.locator('option[value="storefront/cart"][data-link]')).to_be_attached()
 
     cluster.kubectl("delete", "pod", "redis", "--now")
-    expect(shown).to_contain_text("The page fails for your users", timeout=PATIENCE)
-    expect(pane.get_by_role("status")).to_contain_text("The server responds with an error.")
+    expect(shown).to_contain_text("500 Internal Server Error", timeout=PATIENCE)
+    expect(pane.get_by_role("status")).to_contain_text("Your users get this error now.")
+    expect(pane.locator(".browser-caption")).to_contain_text("fail, at /cart")
     expect(pane.locator("li[data-failed]").first).to_be_visible()
     assert violations(page, "#browser") == []
     pane.get_by_role("link", name="Why?").press("Enter")

@@ -47,3 +47,18 @@ test('the browser stays in sight when a panel opens, and takes turns with the ed
   assert.deepEqual(columns('diagram', 'browser', 'editor'), ['diagram', 'editor']);
   assert.deepEqual(columns('diagram', 'editor', 'browser'), ['diagram', 'browser']);
 });
+
+test('a page fails with the status of the nearest path that users request', () => {
+  const [home, api] = [
+    [WEB, '/', 'success', 200, 5],
+    [WEB, '/api', 'error', 502, 5],
+  ];
+  const outage = (start, ...pages) => ({ ...entry(start, row('error', 5), row('success', 5)), pages });
+  const entries = [outage(0, home, api), outage(5, home)];
+  const statuses = ['/', '/apiary', '/api', '/api/notes'].map((path) => usersOf(entries, WEB, path).status);
+  assert.deepEqual(statuses, [0, 0, 502, 502]);
+  assert.equal(usersOf(entries, WEB, '/').outcome, '');
+  assert.equal(usersOf([outage(0, api)], WEB, '/').status, 502);
+  assert.deepEqual(usersOf([outage(0, home, api)], WEB).failedPaths, ['/api']);
+  assert.equal(usersOf([...entries, entry(10, row('success', 10))], WEB, '/api').outcome, '');
+});
