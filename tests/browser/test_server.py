@@ -18,6 +18,7 @@ from core.teaching.exams import plans
 from core.teaching.links.fragments import cluster_fragment
 from core.teaching.runs.progress import Progress
 from core.web.common.policies import declared
+from tests.support.analysis.resilience.inputs.samples import web
 from tests.support.machine import eventually
 from tests.support.play_tab import FORM, ROOT, SITE, offered_without, open_tab, snapshot
 from tools.site.play.node import WEB
@@ -309,6 +310,15 @@ def test_the_browser_pane_loads_a_page_in_the_only_thread(open_tab):
     eventually(lambda: b"Answered by <b>tea</b>" in load(), every=0.5)
     assert f'action="{ROOT}/clusters/link/browser/frame"'.encode() in load()
     assert tab.evaluate("[name for name in sys.modules if name.startswith(SERVER_CODE)]") == []
+
+
+def test_the_form_of_a_stand_in_saves_its_calls(open_tab):
+    tab = open_tab()
+    tab.post("/link/manifests", text=web())
+    headers = {"content-type": FORM, "x-csrftoken": "from-cookie", "hx-request": "true"}
+    fields = b"target=Deployment/default/web&container=main&calls=tcp://db:5432"
+    tab.fetch(f"{ROOT}/clusters/link/stand-in", fields, method="POST", headers=headers)
+    assert b"tcp://db:5432</textarea>" in tab.get("/clusters/link/inspect/object/deployments.apps/default/web")
 
 
 def test_you_can_be_the_scheduler(open_tab):
