@@ -19,7 +19,6 @@ from core.teaching.applications.secret_values import new_certificate
 from core.terminal.kubectl.cli.kustomize.items import maps_at
 from core.terminal.workstation.addons import addon_objects
 
-GATEWAY_KINDS = ("GatewayClass", "Gateway", "HTTPRoute", "ReferenceGrant")
 GATEWAY_VERSION = f"{gateways.GROUP}/v1"
 DEFAULT_CLASS = "standard"
 CERTIFICATES_MAX = 50
@@ -33,7 +32,7 @@ NEW_CERTIFICATE = noted("Secret {name} is not in the input. The simulator create
 
 def is_of_gateway_api(document: Document) -> bool:
     """Return whether the simulated Gateway controller implements an object."""
-    return document.api_version.startswith(f"{gateways.GROUP}/") and document.kind in GATEWAY_KINDS
+    return document.api_version.startswith(f"{gateways.GROUP}/") and document.kind in gateways.KINDS
 
 
 def local_default_class(documents: Sequence[Document]) -> list[Document]:

@@ -16,8 +16,15 @@ from core.lib.kube.stand_ins import Call
 from core.lib.language import noted, noted_n
 from core.models import Cluster
 from core.teaching.applications.entry_points import host_of_users
-from core.teaching.applications.notes import CONFIGMAP, NAMESPACE, ImportAssumption, ImportNotes, Kind, Target
-from core.teaching.applications.recording import content_digest
+from core.teaching.applications.notes import (
+    CONFIGMAP,
+    NAMESPACE,
+    ImportAssumption,
+    ImportNotes,
+    Kind,
+    Target,
+    content_digest,
+)
 from core.teaching.applications.stand_ins import StandInContainer, stand_in_containers
 
 STAND_IN = noted("The image {image} of {name} runs as a stand-in.")

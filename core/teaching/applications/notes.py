@@ -1,11 +1,14 @@
 """What an import has assumed, rejected and skipped. Pure."""
 
+import json
 from dataclasses import dataclass
 from enum import StrEnum
+from hashlib import blake2b
 from typing import NamedTuple
 
 from core.analysis.resilience.results import Assumption
 from core.lib.kube import aliases
+from core.lib.kube.objects import Obj
 
 NAMESPACE, CONFIGMAP = aliases.NAMESPACE, "application"  # where a cluster keeps its notes
 
@@ -65,3 +68,9 @@ class ImportNotes:
 
     def __bool__(self) -> bool:
         return any((self.assumptions, self.invalid, self.skipped, self.not_simulated, self.namespaces))
+
+
+def content_digest(obj: Obj) -> str:
+    """Return a text that changes when you replace a supplied object, or edit its data."""
+    content = json.dumps([obj["metadata"]["uid"], obj.get("data")], sort_keys=True)
+    return blake2b(content.encode(), digest_size=8).hexdigest()

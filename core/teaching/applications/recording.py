@@ -2,9 +2,8 @@
 
 import json
 from collections.abc import Iterable, Iterator
-from hashlib import blake2b
 from itertools import islice
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.resilience.baseline.plan import Plan
@@ -13,10 +12,8 @@ from core.analysis.resilience.manifests.model import MESSAGE_MAX
 from core.analysis.resilience.results import Assumption
 from core.lib.kube.objects import Obj, labels_of
 from core.lib.language import noted
-from core.teaching.applications.notes import CONFIGMAP, NAMESPACE, Kind, Target
-
-if TYPE_CHECKING:
-    from core.teaching.applications.planning import ImportPlan
+from core.teaching.applications.notes import CONFIGMAP, NAMESPACE, Kind, Target, content_digest
+from core.teaching.applications.planning import ImportPlan
 
 ENTRIES_MAX = 100  # of each list, so that the ConfigMap stays below its limit of 1 MiB
 FILE_MAX = 200  # characters
@@ -29,12 +26,6 @@ def workload_namespaces(plan: Plan) -> set[str]:
     """Return the namespaces in which the application runs, or receives requests."""
     documents = (*(each.document for each in plan.templates()), *plan.of_kind(*ENTRY_KINDS))
     return {each.namespace for each in documents}
-
-
-def content_digest(obj: Obj) -> str:
-    """Return a text that changes when you replace a supplied object, or edit its data."""
-    content = json.dumps([obj["metadata"]["uid"], obj.get("data")], sort_keys=True)
-    return blake2b(content.encode(), digest_size=8).hexdigest()
 
 
 def notes_configmap(view: ClusterView, manifests: Manifests, planned: ImportPlan) -> Obj:

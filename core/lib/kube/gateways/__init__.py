@@ -10,6 +10,7 @@ from core.lib.language import noted
 
 GROUP = "gateway.networking.k8s.io"
 RESOURCES = tuple(f"{plural}.{GROUP}" for plural in ("gatewayclasses", "gateways", "httproutes", "referencegrants"))
+KINDS = ("GatewayClass", "Gateway", "HTTPRoute", "ReferenceGrant")
 GATEWAY_CLASSES, GATEWAYS, HTTP_ROUTES, REFERENCE_GRANTS = RESOURCES
 CONTROLLER, CLASS_NAME = "cluster-viz.dev/simulated-gateway", "simulated"
 INSTALL = noted("to install the Gateway API, run: kubectl apply -f /usr/share/addons/gateway-api.yaml")

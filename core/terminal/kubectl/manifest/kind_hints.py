@@ -5,11 +5,10 @@ from core.lib.kube import gateways
 from core.lib.kube.missing_kinds import notice_for_kind
 
 GATEWAY_VERSIONS = (f"{gateways.GROUP}/v1", f"{gateways.GROUP}/v1beta1")
-GATEWAY_KINDS = ("GatewayClass", "Gateway", "HTTPRoute", "ReferenceGrant")
 
 
 def hint_for(api_version: str, kind: str) -> str:
     """Return the hint for a kind that the simulator lacks or that an add-on brings. It is empty for other kinds."""
-    if api_version in GATEWAY_VERSIONS and kind in GATEWAY_KINDS:
+    if api_version in GATEWAY_VERSIONS and kind in gateways.KINDS:
         return gateways.INSTALL
     return notice_for_kind(api_version, kind) or missing_kind_hint(api_version, kind)
