@@ -1,8 +1,8 @@
-"""Turns a response's body into HTML that runs no script and names no address.
+"""Turns a response's body into HTML that runs no script and has no link.
 
 The frame's Content Security Policy blocks scripts and resources, but not a link, a refresh or a DNS hint. So this writes
 a new document from listed elements and attributes, and escapes everything else. No input reaches the output as markup,
-so it does not matter whether a browser would have parsed it differently.
+so it does not matter whether a browser would have parsed it differently. Styles keep their URLs, which the policy blocks.
 """
 
 import re
@@ -36,6 +36,7 @@ WITHOUT_CONTENT = ("script", "template", "iframe", "noembed", "noframes")
 INLINE_IMAGE = re.compile(r"data:image/(?:png|jpeg|gif|webp|svg\+xml)[;,]")
 HTML_TYPES = ("text/html", "application/xhtml+xml")
 HTML_START = re.compile(r"\s*<(?:!doctype html|html|head|body|h1|div|p)[\s>]", re.IGNORECASE)
+HUGE_REFERENCE = re.compile(r"&#[0-9]{100,};?")  # the parser raises ValueError at Python's limit on digits
 LINKS_MAX = 20
 PROLOGUE = '<!DOCTYPE html><meta charset="utf-8">'
 TEXT_STYLE = (
@@ -59,7 +60,7 @@ def document_of(response: Response) -> Document:
     if not is_html:
         return Document(f"{PROLOGUE}{TEXT_STYLE}<pre>{escape(text)}</pre>", [], text.splitlines())
     writer = _Writer()
-    writer.feed(text)
+    writer.feed(HUGE_REFERENCE.sub("\N{REPLACEMENT CHARACTER}", text))
     writer.close()
     return Document(PROLOGUE + "".join(writer.parts), writer.links[:LINKS_MAX], writer.lines, writer.has_scripts)
 

@@ -25,6 +25,11 @@ def page(body, kind="text/html; charset=utf-8"):
         ('<svg><a xlink:href="/x"><set attributeName="href" to="/y"/></a></svg>', "<svg><a></a></svg>"),
         ("<svg><style><meta http-equiv=refresh></style>", r"<svg><style>\3c meta http-equiv=refresh></style>"),
         ("<p title='\"><meta>'><!-- <meta> -->", '<p title="&quot;&gt;&lt;meta&gt;">'),
+        ("<math><mtext><mglyph><style><img src=x>", r"<style>\3c img src=x>"),
+        ("<noscript><p title='</noscript><meta>'>", '<p title="&lt;/noscript&gt;&lt;meta&gt;">'),
+        ("<select><style></select><meta></style>", r'<select disabled=""><style>\3c /select>\3c meta></style>'),
+        ("&#60;meta&#x3e;<![CDATA[<meta>]]>", "&lt;meta&gt;"),
+        pytest.param(f"<p title='&#{'9' * 5000};'>&#{'9' * 5000};", '<p title="\ufffd">\ufffd', id="huge reference"),
         ("<title><meta></title>", "<title>&lt;meta&gt;</title>"),
     ],
 )

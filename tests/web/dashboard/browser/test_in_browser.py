@@ -15,7 +15,11 @@ pytestmark = pytest.mark.system
 
 PATIENCE = 60_000  # milliseconds
 PAGE = """<html lang="en"><meta http-equiv="refresh" content="0;url=/escaped"><base href="/escaped/">
-<link rel="prefetch" href="/escaped">
+<link rel="prefetch" href="/escaped"><!-- --!><img src="/escaped"> -->
+<svg aria-hidden="true" width="9" height="9"><style><img src="/escaped"></style><image href="/escaped"/>
+<rect fill="url(/escaped#a)" width="9" height="9"/></svg><math><mtext><mglyph><style><img src=/escaped></style></math>
+<noscript><p title="</noscript><img src=/escaped>"></p></noscript>
+<style>@font-face { font-family: a; src: url(/escaped) } a { font-family: a; cursor: url(/escaped), auto }</style>
 <style>@import "/escaped"; h1 { color: rgb(0, 0, 128); background: url(/escaped) }</style>
 <h1>Quiz</h1><script>document.querySelector('h1').remove()</script>
 <img alt="" src="/escaped" onerror="location = '/escaped'">
