@@ -47,6 +47,7 @@ class Load:
     """The last request of a load. It has either a `response` or a `problem`. Objects are given as `namespace/name`.
 
     is_internal  it went to a cluster IP;  is_cut  the response was too long;  failures  what *Why?* explains
+    script_path  the page has loaded, and this is the failure of its assumed request for that path
     """
 
     address: PageAddress
@@ -58,6 +59,7 @@ class Load:
     failures: tuple[FailedCall, ...] = ()
     is_internal: bool = False
     is_cut: bool = False
+    script_path: str = ""
 
     @property
     def has_failed(self) -> bool:

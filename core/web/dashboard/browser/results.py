@@ -116,6 +116,8 @@ def _explanation(view: ClusterView, load: Load) -> str:
 
 def _notes(load: Load, document: Document | None) -> list[str]:
     notes = []
+    if load.script_path:
+        notes.append(tr("The pane assumes that a script of this page requests {path}.", path=load.script_path))
     if load.problem is Problem.NAME_NOT_FOUND:
         notes.append(tr("The pane knows the names of Ingresses, Gateways, nodes, and Services that have a cluster IP."))
     if load.is_internal:

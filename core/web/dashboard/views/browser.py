@@ -43,7 +43,7 @@ def pane(request: HttpRequest, name: str) -> HttpResponse:
 @require_POST
 def load(request: HttpRequest, name: str) -> HttpResponse:
     """Load the field `address` once, and return what the pane shows. A refusal is plain text."""
-    from core.web.dashboard.browser import entry_points, loading, results, transport  # on first use, like the panels
+    from core.web.dashboard.browser import entry_points, loading, results, script_requests, transport  # on first use
 
     cluster = cluster_named(name)
     if (address := parse_address(request.POST.get("address", ""))) is None:
@@ -51,8 +51,9 @@ def load(request: HttpRequest, name: str) -> HttpResponse:
     view = ClusterView.of(cluster)
     is_paused = view.status["clock"]["paused"]
     send = partial(transport.through_worker, cluster.pk, PAUSED_WAIT_SECONDS if is_paused else WAIT_SECONDS)
+    load_page = partial(loading.load_page, objects=view.objects, send=send, seed=_seed_of(request), language=language())
     try:
-        loaded = loading.load_page(address, view.objects, send, seed=_seed_of(request), language=language())
+        loaded = script_requests.with_script_requests(view, load_page(address), load_page)
     except ApiError as error:
         return HttpResponse(error.message, PLAIN, error.code)
     result = results.result_of(view, loaded, is_paused=is_paused)
