@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from core.analysis.readmodel.cluster_view import ClusterView, Objects
 from core.analysis.readmodel.secrecy import BUTTONS
+from core.analysis.references.inference.application import ADMIN_TOOL, MONITORING
 from core.lib.kube import unreadable
 from core.lib.kube.gateways import GATEWAYS, HTTP_ROUTES, specs
 from core.lib.kube.gateways.listeners import covers, gateway_of, listeners_of
@@ -24,6 +25,7 @@ from core.simulator.engine.injection.traffic import NOT_HTTP
 PLAIN_PATH = re.compile(r"/[\w/-]*(?:\.\w[\w/-]*)*")  # ends where a regular expression begins
 HTTPS_PORTS = (443, 8443)
 SYSTEM_NAMESPACES = ("kube-system", "kube-public", "ingress-nginx")
+TOOL = re.compile(f"admin|{ADMIN_TOOL.pattern}|{MONITORING.pattern}")  # no part of the website
 API_SERVICE = Key("default", "kubernetes")
 SUGGESTIONS_MAX = 3
 
@@ -102,7 +104,8 @@ def _is_system(entry: EntryPoint) -> bool:
 
 
 def _rank(entry: EntryPoint) -> tuple[object, ...]:
-    return not entry.has_users, _is_system(entry), entry.kind, entry.address.target != "/", entry.key
+    is_tool = TOOL.search(f"{entry.key.name} {entry.address.host}") is not None
+    return not entry.has_users, _is_system(entry), is_tool, entry.kind, entry.address.target != "/", entry.key
 
 
 def _entries(offer: Offer, obj: Obj, panel: str, paths: list[str], *, has_users: bool = False) -> Iterator[EntryPoint]:
