@@ -159,11 +159,12 @@ def test_what_cannot_run_is_listed_while_the_rest_runs():
     monitor = "apiVersion: monitoring.coreos.com/v1\nkind: ServiceMonitor\nmetadata: {name: web}\n"
     account = "apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: default, labels: {team: a}}\n"
     files = {"job.yaml": JOB, "bad.yaml": bad, "monitor.yaml": monitor, "values.yaml": "a: 1", "sa.yaml": account}
+    files["worker.yaml"] = "kind: Pod\nmetadata: {labels: {app: ci}}\nspec: {containers: [{name: ci, image: ci}]}\n"
     with imported(files) as cluster:
         notes = assumptions_of(cluster.look())
         assert {(each.file, each.line) for each in notes.invalid} == {("bad.yaml", 6)}
         assert [each.file for each in notes.not_simulated] == ["monitor.yaml"]
-        assert [each.file for each in notes.skipped] == ["values.yaml"]
+        assert [each.file for each in notes.skipped] == ["worker.yaml", "values.yaml"]
         assert cluster.all("jobs.batch")[0]["status"]["succeeded"] == 1
         assert cluster.all("serviceaccounts", "default")[0]["metadata"]["labels"] == {"team": "a"}
     with pytest.raises(BadInput, match=r"bad\.yaml:6"), imported({"bad.yaml": bad}):

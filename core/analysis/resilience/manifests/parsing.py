@@ -148,6 +148,8 @@ class Parser:
                     yield value, position
                 elif find_by_kind(version, kind):
                     self.invalid.append(Assumption(NO_NAME, file, position.line_of("metadata")))
+            case {"kind": "Pod", "metadata": dict(metadata)} if "apiVersion" not in value and "name" not in metadata:
+                return  # a template that a program such as Jenkins completes
             case {"metadata": dict()} if value.keys() & {"apiVersion", "kind", "spec"}:
                 self.invalid.append(Assumption(NOT_AN_OBJECT, file, position.line))
             case {"spec": dict()} if value.keys() & {"apiVersion", "kind"}:
