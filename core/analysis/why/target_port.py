@@ -122,6 +122,11 @@ def _clause(view: View, reference: Reference, port: Obj, pod: Obj) -> Clause | N
             return blamed if others else loopback.with_setting(view, blamed, server, container, advice)
     elif protocol != "TCP":
         advice = tr("Check the protocol of the Service's port.")
+    elif reference.state == State.UNKNOWN:  # a summary shows this clause without the assumption
+        text = tr(
+            "The Service {name} has targetPort {port}, but the stand-in in its Pods is assumed to listen on {ports}",
+            **values,
+        )
     clause = reference_clause(view, reference, text, advice)
     clause = with_protocol(view, clause, reference.source, number, found.split(", ")) if number else clause
     if reference.state == State.UNKNOWN and number and found:

@@ -127,5 +127,6 @@ def test_a_port_that_is_only_declared_can_be_the_wrong_one():
     view = view_of(wrong_ports())
     chain = explain(view, "service/default/declared")
     assert chain.clauses[0].text.startswith("A stand-in runs in place of")
+    assert "has targetPort 8000, but the stand-in in its Pods is assumed to listen on 5000" in chain.clauses[-1].text
     assert chain.advice.startswith("If the real server listens on port 8000, add that port to the stand-in.")
     assert find_fix_inline(view, incident_of(view, "declared")).fix is None
