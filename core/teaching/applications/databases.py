@@ -1,0 +1,82 @@
+"""Supplies a database that the configuration names and that the input has no trace of, as when another chart installs it."""
+
+import re
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from core.analysis.references.hosts import service_key
+from core.analysis.references.inference.application import Application
+from core.analysis.references.inference.named_calls import named_calls
+from core.analysis.resilience.baseline.plan import Plan
+from core.analysis.resilience.manifests import Document
+from core.lib.kube import unreadable
+from core.lib.kube.objects import Key, Obj
+from core.lib.language import noted
+
+SERVICE_NAME = re.compile(r"[a-z](?:[a-z0-9-]{0,61}[a-z0-9])?")
+DATABASES_MAX = 8
+
+SUPPLIED = noted("Service {name} is not in the input. The simulator runs {image} behind it.")
+
+
+class Database(NamedTuple):
+    """`words` are in the names of its images. `variable` lets it start without a password."""
+
+    image: str
+    words: str
+    variable: tuple[str, str] | None = None
+
+
+BY_PORT = {
+    5432: Database("postgres:17", "postg|pg|timescale", ("POSTGRES_HOST_AUTH_METHOD", "trust")),
+    3306: Database("mysql:8", "mysql|maria|percona", ("MYSQL_ALLOW_EMPTY_PASSWORD", "yes")),
+    27017: Database("mongo:7", "mongo"),
+    6379: Database("redis:7", "redis|valkey|keydb"),
+}
+
+
+def add_databases(plan: Plan) -> None:
+    """An invalid object can be the database or its Service, so an input that has one gets none."""
+    if plan.invalid:
+        return
+    application = Application([each.obj for each in plan.documents])
+    images = " ".join(image for each in application.workloads if each.is_store for image in each.images)
+    missing = {
+        key: (caller, port)
+        for caller, key, port in _missing_services(plan, application)
+        if port in BY_PORT and not re.search(BY_PORT[port].words, images)
+    }
+    for key, (caller, port) in list(missing.items())[:DATABASES_MAX]:
+        database = BY_PORT[port]
+        cause = plan.assume(caller, "", SUPPLIED, name=key.name, image=database.image)
+        metadata, labels = {"name": key.name, "namespace": key.namespace}, {"cluster-viz.dev/database": key.name}
+        template = {"metadata": {"labels": labels}, "spec": {"containers": [_container(database, port)]}}
+        deployment = {"selector": {"matchLabels": dict(labels)}, "template": template}
+        plan.add(cause, "apps/v1", "Deployment", metadata, spec=deployment)
+        spec = {"selector": dict(labels), "ports": [{"port": port}]}
+        plan.documents.append(Document({"apiVersion": "v1", "kind": "Service", "metadata": {**metadata}, "spec": spec}))
+
+
+def _missing_services(plan: Plan, application: Application) -> Iterator[tuple[Document, Key, int]]:
+    """Yield each call of a stand-in to a name that resembles no Service, and that no workload has."""
+    documents = {id(each.obj): each for each in plan.documents}
+    callers = {id(each.obj): each for each in application.workloads if each.can_call}
+    taken = {Key(each.namespace, each.name) for each in application.workloads}
+
+    def missing_for(obj: Obj) -> Iterator[tuple[Document, Key, int]]:
+        caller = callers[id(obj)]
+        for container in caller.stand_ins:
+            env = {name: each.value for name, each in application.variables(caller, container).items()}
+            for edge in named_calls(application, caller, container):
+                if edge.service is None and (address := edge.call.address(env)):
+                    key = service_key(caller.namespace, address.host)
+                    is_service = address.host.partition(".")[0] == key.name and all(map(SERVICE_NAME.fullmatch, key))
+                    if is_service and key not in taken:
+                        yield documents[id(obj)], key, address.port
+
+    yield from unreadable.chain_each(missing_for, [each.obj for each in callers.values()])
+
+
+def _container(database: Database, port: int) -> Obj:
+    env = [{"name": database.variable[0], "value": database.variable[1]}] if database.variable else []
+    return {"name": "database", "image": database.image, "ports": [{"containerPort": port}], "env": env}
