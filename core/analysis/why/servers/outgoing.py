@@ -198,8 +198,11 @@ def _database_of_other_name(
 ) -> Clause | None:
     """No Service has a near name, but only one has this kind of database. A port of HTTP would prove nothing."""
     view, has_match = request.view, any(each.mismatch and each.mismatch.found for each in later)
-    was_deleted = view.versions("services", *service_key(call.target, request.pod.key.namespace))
-    is_unknown = call.cause == Cause.NO_SUCH_NAME and not (has_match or was_deleted)
+    namespace = request.pod.key.namespace
+    hosts = filter(None, (call.target, call.target.partition(".")[2]))  # the name of a StatefulSet's Pod can come first
+    keys = [service_key(host, namespace) for host in hosts]
+    has_existed = any(view.objects.get("services", *key) or view.versions("services", *key) for key in keys)
+    is_unknown = call.cause == Cause.NO_SUCH_NAME and not (has_match or has_existed)
     names = addresses.services_on(view, request.pod, port) if is_unknown and port in DATABASE_PORTS else []
     if len(names) != 1:
         return None
