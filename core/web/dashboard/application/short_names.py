@@ -22,6 +22,7 @@ class ShortNames:
     def __init__(self, addresses: Iterable[Address]) -> None:
         self._groups = group_by((each for each in addresses if each[0] != "replicasets.apps"), _group_of)
         self._counts: dict[tuple[str, str], Counter[str]] = {}
+        self._form_counts: dict[tuple[tuple[str, str], frozenset[str]], Counter[str]] = {}
 
     def name_card(self, card: Card, address: Address) -> None:
         """Give a card the name of an object, and the forms for a card with less room."""
@@ -42,10 +43,19 @@ class ShortNames:
         omitted: set[str] = set()
         for word in sorted(dict.fromkeys(common), key=lambda each: (each not in KIND_WORDS, -counts[each])):
             form = _without(address[2], omitted | {word})
-            others = (each for each in names if each != address[2])
-            if form != "…" and all(_without(each, omitted | KIND_WORDS | {word}) != form for each in others):
+            if form != "…" and not self._is_form_of_another(address, form, KIND_WORDS | omitted | {word}):
                 omitted.add(word)
                 yield form
+
+    def _is_form_of_another(self, address: Address, form: str, omitted: frozenset[str]) -> bool:
+        """Most names omit the same words, so the forms are counted once for each set of words."""
+        group = _group_of(address)
+        members = self._groups.get(group, ())
+        if (group, omitted) not in self._form_counts:
+            names = {name for _, _, name in members}
+            self._form_counts[group, omitted] = Counter(_without(name, omitted) for name in names)
+        is_own = address in members and _without(address[2], omitted) == form
+        return self._form_counts[group, omitted][form] > int(is_own)
 
 
 def _without(name: str, omitted: Collection[str]) -> str:
