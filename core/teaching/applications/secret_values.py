@@ -93,7 +93,8 @@ class AddressKeepingPlaceholders(Placeholders):
             pairs = [(found[1], found[2].strip().strip("\"'")) for found in map(setting.fullmatch, parts) if found]
             is_list = len(pairs) == len(parts) > 1
             if is_list and any(self._services.intersection(WORD.findall(value)) for _, value in pairs):
-                return separator.join(f"{name}={self._part(Value(value, name))}" for name, value in pairs)
+                filled = (pair for pair in pairs if pair[1].strip("="))  # a line of Base64 looks like an empty setting
+                return separator.join(f"{name}={self._part(Value(value, name))}" for name, value in filled)
         return ""
 
 

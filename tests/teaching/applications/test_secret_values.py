@@ -9,7 +9,7 @@ import pytest
 import yaml
 from django.db import connection
 
-from core.analysis.resilience.manifests import read_files
+from core.analysis.resilience.manifests import Document, Manifests, read_files
 from core.lib.kube.wellknown import LAST_APPLIED
 from core.lib.kubeadm import pki
 from core.simulator.engine.history import forks
@@ -129,3 +129,12 @@ def test_no_value_is_stored_or_exported():
     assert b"quiz-api:dev" in content
     texts = [*values, login, PAIR.key, PAIR.key.splitlines()[1]]
     assert [text for text in texts if text.encode() in content or encoded(text).encode() in content] == []
+
+
+@pytest.mark.parametrize("padding", ["=", "=="])
+def test_a_line_of_base64_is_no_name_of_a_setting(padding):
+    secret = {"kind": "Secret", "metadata": {"name": "env"}, "stringData": {"env": f"DB=db\nZq7kXw2mAA{padding}\n"}}
+    service = {"kind": "Service", "metadata": {"name": "db"}}
+    manifests = Manifests(tuple(Document({"apiVersion": "v1", **each}) for each in (secret, service)))
+    stored = without_secret_values(manifests, 0).documents[0].obj["data"]["env"]
+    assert b64decode(stored).split() == [b"DB=db"]
