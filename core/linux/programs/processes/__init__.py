@@ -27,6 +27,7 @@ PROGRAMS: dict[str, str] = {
     "nice": "launchers:nice",
     "nohup": "launchers:nohup",
     "nproc": "resources:nproc",
+    "numactl": "launchers:numactl",
     "pgrep": "signals:pgrep",
     "pidof": "signals:pidof",
     "pip": "unavailable:package_manager",

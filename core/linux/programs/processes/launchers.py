@@ -1,4 +1,4 @@
-"""nohup, nice, setsid, flock and busybox: prepare something, and run a command."""
+"""nohup, nice, numactl, setsid, flock and busybox: prepare something, and run a command."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -17,6 +17,7 @@ from core.linux.programs.tool import BUSYBOX_BANNER, FAILED_TO_RUN, NOT_FOUND, T
 OWN_FAILURE = 125
 LOCK_RETRY = 0.5  # seconds between two attempts to get a lock
 FLOCK_OPTIONS = {"shared": "s", "exclusive": "x", "unlock": "u", "nonblock": "n", "timeout": "w:", "wait": "w:"}
+NUMACTL_OPTIONS = {"interleave": "i:", "membind": "m:", "cpunodebind": "N:", "preferred": "p:", "localalloc": "l"}
 
 
 def become(tool: Tool, argv: Sequence[str], env: Mapping[str, str] | None = None, gnu: str = FAILED_TO_RUN) -> NoReturn:
@@ -62,6 +63,14 @@ def nice(tool: Tool, system: System) -> None:
         if tool.is_busybox:
             return
     become(tool, options.operands, gnu="")
+
+
+@program
+def numactl(tool: Tool, system: System) -> None:
+    """Run a command. A node has one NUMA node, so every policy gives the same memory."""
+    if not (argv := parse(system, "i:m:N:p:l", NUMACTL_OPTIONS, permute=False).operands):
+        tool.usage("[OPTION]... COMMAND...")
+    become(tool, argv)
 
 
 @program
