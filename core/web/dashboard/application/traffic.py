@@ -202,7 +202,8 @@ def call_problems(view: ClusterView, count: EdgeCount) -> Iterator[str]:
     if EXPLANATIONS not in view.hidden:
         if count.retries > RETRIES_SHOWN * count.requests:
             yield tr("{percent} retries", percent=f"{100 * count.retries // count.requests} %")
-        if count.policy:
+        is_mostly_refused = 2 * count.refused > count.failed  # a policy also drops the last packets to a deleted Pod
+        if count.policy and not is_mostly_refused:
             yield tr("dropped by {policy}", policy=shortened(count.policy.rpartition("/")[2]))
 
 

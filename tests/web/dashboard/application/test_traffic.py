@@ -1,17 +1,19 @@
 """The document has the recent requests, and can follow one of them."""
 
 from dataclasses import replace
+from types import SimpleNamespace
 
 import pytest
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.secrecy import CAUSES, EXPLANATIONS
+from core.journal.events.traffic import EdgeCount
 from core.models import LabRun
 from core.simulator.faults.verbs import act
 from core.web.dashboard.application.document import Query, document_of
 from core.web.dashboard.application.model import Card, Document
 from core.web.dashboard.application.request_path import request_document
-from core.web.dashboard.application.traffic import flows_of
+from core.web.dashboard.application.traffic import call_problems, flows_of
 from core.web.dashboard.feed.batches import Batch
 from core.web.dashboard.feed.reading import read_batch, status_at
 from tests.support.traffic.clusters import kubectl, view_of
@@ -205,3 +207,8 @@ def test_a_steady_rate_stays_exact_while_the_pods_change() -> None:
         world.run(2.3)
         rates |= {round(rate) for _, rate in flows_of(view_of(world))}
     assert rates == {100}
+
+
+def test_a_policy_is_not_named_for_the_last_packets_to_a_deleted_pod():
+    count = EdgeCount("api", "", "db", requests=50, failed=50, millis=0, policy="default/deny", refused=48)
+    assert list(call_problems(SimpleNamespace(hidden=()), count)) == ["100 % fail"]
