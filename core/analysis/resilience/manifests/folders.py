@@ -41,6 +41,7 @@ class FolderReader:
         self.contents = contents
         self.paths = sorted(islice(source.walk(folder), ENTRIES_MAX + 1))
         self._found: dict[str, list[Document]] = defaultdict(list)  # by folder
+        self._rendered: dict[str, Assumption] = {}  # by the folder of a chart
 
     def read(self) -> None:
         """A kustomization at the top decides alone which files count."""
@@ -56,6 +57,7 @@ class FolderReader:
                 self._add_chart(folder)
         self._add_files(kustomizations, chart_folders)
         replaced = variants.replaced_folders(self._found)
+        self.contents.notes += [note for folder, note in self._rendered.items() if folder not in replaced]
         for folder, documents in self._found.items():
             if folder in replaced:
                 self._note_variant(folder, replaced[folder])
@@ -90,7 +92,7 @@ class FolderReader:
             self.contents.untested.append(Assumption(charts.NO_HELM.format(verbatim=command), file, 1))
             return
         release, text = charts.render(self.source, folder, self.paths)
-        self.contents.notes.append(Assumption(charts.RENDERED.format(name=release), file, 1))
+        self._rendered[folder] = Assumption(charts.RENDERED.format(name=release), file, 1)
         self._found[folder] += self.contents.parser.parse(command, text)
 
     def _add_files(self, kustomizations: list[str], chart_folders: list[str]) -> None:

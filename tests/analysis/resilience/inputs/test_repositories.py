@@ -119,7 +119,9 @@ def test_without_helm_a_chart_names_the_command(settings):
 @pytest.mark.usefixtures("helm")
 def test_a_chart_is_rendered_unless_plain_manifests_run_the_same_images():
     assert workloads(read(CHART)) == [("shop", "helm template chart")]
-    assert workloads(read({**CHART, "k8s/web.yaml": web(image="acme/shop:1")})) == [("web", "k8s/web.yaml")]
+    found = read({**CHART, "k8s/web.yaml": web(image="acme/shop:1")})
+    assert workloads(found) == [("web", "k8s/web.yaml")]
+    assert not any("is rendered" in each.text for each in found.assumptions)
 
 
 @pytest.mark.system
