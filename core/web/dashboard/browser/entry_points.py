@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from core.analysis.readmodel.cluster_view import ClusterView, Objects
 from core.analysis.readmodel.secrecy import BUTTONS
-from core.analysis.references.inference.application import ADMIN_TOOL, MONITORING
+from core.analysis.references.inference.application import ADMIN_TOOL, BACK_END, MONITORING
 from core.lib.kube import unreadable
 from core.lib.kube.gateways import GATEWAYS, HTTP_ROUTES, specs
 from core.lib.kube.gateways.listeners import covers, gateway_of, listeners_of
@@ -105,7 +105,9 @@ def _is_system(entry: EntryPoint) -> bool:
 
 def _rank(entry: EntryPoint) -> tuple[object, ...]:
     is_tool = TOOL.search(f"{entry.key.name} {entry.address.host}") is not None
-    return not entry.has_users, _is_system(entry), is_tool, entry.kind, entry.address.target != "/", entry.key
+    is_back_end = BACK_END.search(entry.key.name) is not None
+    place = entry.kind, entry.address.target != "/", is_back_end
+    return not entry.has_users, _is_system(entry), is_tool, *place, entry.key
 
 
 def _entries(offer: Offer, obj: Obj, panel: str, paths: list[str], *, has_users: bool = False) -> Iterator[EntryPoint]:

@@ -28,13 +28,15 @@ PLAIN = "text/plain; charset=utf-8"
 @never_cache
 def pane(request: HttpRequest, name: str) -> HttpResponse:
     """Return the pane's controls, with the addresses that it offers."""
-    from core.web.dashboard.browser.entry_points import LABELS, entry_points  # on first use, like the panels
+    from core.web.dashboard.browser.entry_points import API_SERVICE, LABELS, entry_points  # on first use
     from core.web.dashboard.browser.results import ERROR_REASONS, users_error_pages
 
     cluster = cluster_named(name)
     entries = entry_points(ClusterView.of(cluster).objects)
     if subject := request.GET.get("subject"):
         entries.sort(key=lambda entry: entry.subject != subject)
+    elif all(entry.key == API_SERVICE for entry in entries):  # the pane would load it as the website
+        entries = []
     offers = [(entry, tr(LABELS[entry.kind], name=entry.key.name)) for entry in entries[:OFFERED_MAX]]
     errors = {"error_pages": users_error_pages(), "reasons": json.dumps(ERROR_REASONS)}
     return render(request, "dashboard/browser/pane.html", {"cluster": cluster, "offers": offers, **errors})

@@ -56,11 +56,11 @@ def test_the_address_that_users_call_comes_first(shop):
     assert entry_points(view_of(shop).objects)[0].address.short == "cart/items"
 
 
-def test_an_admin_page_comes_after_the_website(shop):
-    for name in ("admin", "website"):
+def test_an_api_and_an_admin_page_come_after_the_website(shop):
+    for name in ("admin", "backend", "website"):
         metadata = {"name": name, "namespace": "default", "annotations": {"cluster-viz.dev/users": "5 /"}}
         shop.api("create", "services", "default", body={"metadata": metadata, "spec": {"ports": [{"port": 80}]}})
-    assert [each.key.name for each in entry_points(view_of(shop).objects)[:2]] == ["website", "admin"]
+    assert [each.key.name for each in entry_points(view_of(shop).objects)[:3]] == ["website", "backend", "admin"]
 
 
 def test_a_gateway_serves_the_host_of_its_route(shop):
