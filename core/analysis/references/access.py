@@ -9,6 +9,12 @@ from core.kubernetes.apiserver.access.bootstrap.objects import BOOTSTRAPPING
 from core.lib.kube.objects import Obj, labels_of
 
 ACCOUNTS = "serviceaccounts"
+OMITTED_ROLES = frozenset(
+    {"system:auth-delegator", "extension-apiserver-authentication-reader", "system:kube-aggregator"}
+    | {"system:kube-dns", "system:kubelet-api-admin", "system:node-problem-detector", "system:node-proxier"}
+    | {"system:heapster", "system:persistent-volume-provisioner", "system:volume-scheduler"}
+)
+"""Default roles of Kubernetes that a simulated cluster can lack. A binding to one is no mistake."""
 
 
 def service_accounts(inputs: Inputs) -> Iterator[Reference]:
@@ -37,6 +43,8 @@ def roles(inputs: Inputs) -> Iterator[Reference]:
         source = Field.of(resource, binding, ("roleRef",), binding["roleRef"]["name"])
         target = role_key(binding["roleRef"], source.namespace)
         reference = inputs.by_name(Kind.ROLE, source, target)
+        if reference.missing and source.value in OMITTED_ROLES:
+            continue
         rules = (inputs.get(*target) or {}).get("rules") or ()
         found = tuple(Field(*target, ("rules", index), _rule_text(rule)) for index, rule in enumerate(rules))
         yield reference._replace(found=found or reference.found)

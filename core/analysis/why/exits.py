@@ -46,6 +46,7 @@ from core.lib.kube.pods import node_of
 from core.lib.kube.quantities import parse
 from core.lib.kube.secret_uses import secret_names
 from core.lib.language import marked, tr
+from core.linux.kernel.calls.processes import NOT_SIMULATED
 from core.linux.kernel.errors import SystemCallError
 from core.linux.kernel.filesystem import FileSystem
 from core.linux.kernel.inodes import Inode
@@ -107,6 +108,8 @@ def _command(view: View, pod: Subject, container: ContainerReport, log: str) -> 
         text = tr("{sentence}, and has volumes at {paths}", sentence=text, paths=short_list(mounts))
     found = tr("exit code {code}", code=container.last_end.get("exitCode"))
     field, advice = pod.field_at(*container.command_path), tr(CORRECT_COMMAND)
+    if container.last_end.get("exitCode") == NOT_SIMULATED and "is not simulated" in log:
+        advice = tr("The command may work on a real cluster. To run it here, leave out what is not simulated.")
     return with_field(view, holds(text, pod.address, "command"), field, container.command, found, advice)
 
 
