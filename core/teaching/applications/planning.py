@@ -14,7 +14,7 @@ from core.kubernetes.runtime.descriptions.configmaps import LAB, shared_configma
 from core.lib.kube.registry import BUILT_IN
 from core.lib.kube.stand_ins import configmaps_of
 from core.lib.language import noted
-from core.teaching.applications import add_ons, databases, unknowns
+from core.teaching.applications import add_ons, databases, services, unknowns
 from core.terminal.kubectl.cli.kustomize.items import all_maps
 
 WORKERS, ZONES = 3, 3
@@ -48,6 +48,7 @@ def plan_import(manifests: Manifests, now: float) -> ImportPlan:
     add_on_notes = [*add_ons.serve_ingresses(plan), *add_ons.serve_gateways(plan)]
     add_ons.add_certificates(plan, now)
     add_ons.label_controller_namespace(plan)
+    services.add_services(plan)
     databases.add_databases(plan)
     nodes = supply(plan, _options_for(plan))
     unknowns.add_required_variables(plan)

@@ -61,3 +61,16 @@ def test_a_stopped_member_of_a_statefulset_is_no_wrong_host_name():
         explanation = " ".join(each.text for each in chain.clauses)
         assert "StatefulSet cache is scaled to 0 replicas" in explanation
         assert "Only the Service" not in explanation
+
+
+def test_servers_that_a_command_exposes_get_services():
+    """The database also starts through a launcher."""
+    servers = [workload(name, f"acme/{name}:1", 8080).rpartition("---")[0] for name in ("backend", "frontend")]
+    database = workload("db", "mongo:7", 27017).replace(
+        "env: []", "command: [numactl, --interleave=all, mongod, --bind_ip_all]"
+    )
+    with imported({"all.yaml": "".join([*servers, database])}) as cluster:
+        assert sentences(cluster, "users") == ["Users send 5 requests per second to Service frontend: /"]
+        assert (outcomes(cluster), stories(cluster)) == ({"success"}, [])
+        cluster.shell("kubectl scale deployment db --replicas=0")
+        assert outcomes(cluster) == {"error"}
