@@ -114,13 +114,6 @@ def without_secret_values(manifests: Manifests, now: float) -> Manifests:
             notes += _lost_files(document, placeholders)
         else:
             kept.append(replace(document, obj=obj, position=_only_with(set(_words_in(obj)), document.position)))
-    if count := sum(map(_is_secret, kept)):
-        text = noted_n(
-            "The values of {count} Secret are replaced with placeholders.",
-            "The values of {count} Secrets are replaced with placeholders.",
-            count,
-        )
-        notes.append(Assumption(text))
     skipped = [*manifests.skipped, *(each.note(RELEASE.format(object=each.title)) for each in releases)]
     skipped += [each.note(CHAOS.format(object=each.title)) for each in manifests.chaos]
 
@@ -130,11 +123,23 @@ def without_secret_values(manifests: Manifests, now: float) -> Manifests:
     return Manifests(
         documents=tuple(kept),
         images={name: placeholders.text(text) for name, text in manifests.images.items()},
-        assumptions=replaced(notes),
+        assumptions=(*replaced(notes), *_notice(sum(map(_is_secret, kept)))),
         untested=replaced(manifests.untested),
         skipped=replaced(skipped),
         invalid=replaced(invalid),
     )
+
+
+def _notice(count: int) -> Iterator[Assumption]:
+    """It quotes no input, so a value that is one of its words must not be replaced in it."""
+    if count:
+        yield Assumption(
+            noted_n(
+                "The values of {count} Secret are replaced with placeholders.",
+                "The values of {count} Secrets are replaced with placeholders.",
+                count,
+            )
+        )
 
 
 def new_certificate(name: str, seed: str, now: float) -> pki.Pair:

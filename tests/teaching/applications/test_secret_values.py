@@ -138,3 +138,9 @@ def test_a_line_of_base64_is_no_name_of_a_setting(padding):
     manifests = Manifests(tuple(Document({"apiVersion": "v1", **each}) for each in (secret, service)))
     stored = without_secret_values(manifests, 0).documents[0].obj["data"]["env"]
     assert b64decode(stored).split() == [b"DB=db"]
+
+
+def test_a_value_that_is_a_word_of_the_notice_leaves_the_notice_whole():
+    text = yaml.dump(secret("login", stringData={"password": "placeholder"}))
+    (notice,) = without_secret_values(read_files({"all.yaml": text.encode()}), START).assumptions
+    assert notice.text == "The values of 1 Secret are replaced with placeholders."
