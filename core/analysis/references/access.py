@@ -7,11 +7,12 @@ from core.analysis.references.model import Field, Kind, Reference
 from core.kubernetes.apiserver.access.authorization import BINDINGS, CLUSTER_BINDINGS, role_key
 from core.kubernetes.apiserver.access.bootstrap.objects import BOOTSTRAPPING
 from core.lib.kube.objects import Obj, labels_of
+from core.lib.kube.wellknown import AUTH_DELEGATOR, NODE_PROXIER
 
 ACCOUNTS = "serviceaccounts"
 OMITTED_ROLES = frozenset(
-    {"system:auth-delegator", "extension-apiserver-authentication-reader", "system:kube-aggregator"}
-    | {"system:kube-dns", "system:kubelet-api-admin", "system:node-problem-detector", "system:node-proxier"}
+    {AUTH_DELEGATOR, "extension-apiserver-authentication-reader", "system:kube-aggregator"}
+    | {"system:kube-dns", "system:kubelet-api-admin", "system:node-problem-detector", NODE_PROXIER}
     | {"system:heapster", "system:persistent-volume-provisioner", "system:volume-scheduler"}
 )
 """Default roles of Kubernetes that a simulated cluster can lack. A binding to one is no mistake."""

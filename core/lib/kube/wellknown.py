@@ -9,6 +9,7 @@ ARCH = "kubernetes.io/arch"
 OS = "kubernetes.io/os"
 DISPLAY_NAME = "kubernetes.io/name"  # of a Service that `kubectl cluster-info` lists
 NODE_PROXIER = "system:node-proxier"  # the ClusterRole of kube-proxy
+AUTH_DELEGATOR = "system:auth-delegator"  # the ClusterRole of a server that lets the API server check its clients
 ZONE, REGION = "topology.kubernetes.io/zone", "topology.kubernetes.io/region"
 BETA_ARCH, BETA_OS = "beta.kubernetes.io/arch", "beta.kubernetes.io/os"
 BETA_ZONE, BETA_REGION = "failure-domain.beta.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/region"

@@ -18,6 +18,7 @@ from core.lib.kube.objects import Obj, is_deleting, key_of
 from core.lib.kube.pods import is_finished, node_of, workload_of
 from core.lib.kube.services import selects
 from core.lib.kube.storage import CLAIMS, claimed_by, claims_of
+from core.lib.kube.wellknown import AUTH_DELEGATOR
 from core.linux.kernel.task import Task
 from core.linux.programs.assumptions import is_unknown_image
 from core.linux.programs.omitted_files import STAND_INS
@@ -100,7 +101,7 @@ def _survey(
         if (store := store_of({**obj, "kind": name.partition("/")[0]}, runner.all("configmaps", key_of(obj).namespace)))
     }
     application = replace(application, stores=stores)
-    delegating = {workload_of(pod) for pod in own if "system:auth-delegator" in _roles(runner, pod)}
+    delegating = {workload_of(pod) for pod in own if AUTH_DELEGATOR in _roles(runner, pod)}
     application = replace(application, delegating=delegating, host_paths=set(_host_paths(runner, application)))
     return _limited(_with_calls(application, counter, calls), options.services)
 
