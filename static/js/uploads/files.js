@@ -5,7 +5,8 @@ import { tr } from '../language.js';
 /** @typedef {{path: string, file: File}} Upload */
 
 // The server reads the same four hidden folders: see MANIFEST_FOLDERS in core/analysis/resilience/manifests/sources.py.
-const SKIPPED_FOLDER = /\/(\.(?!(k8s|kubernetes|helm|deploy)\/)[^/]*|node_modules|site-packages|__pycache__|__MACOSX)\//;
+const SKIPPED_FOLDER =
+  /\/(\.(?!(k8s|kubernetes|helm|deploy)\/)[^/]*|node_modules|site-packages|__pycache__|__MACOSX)\//;
 const DATA = /\.(ya?ml|json)(\.\w+)?$/i;
 const DESCRIPTION = /^image\..+\.toml/i;
 const KUSTOMIZATION = /(^|\/)kustomization(\.ya?ml)?$/i;
