@@ -194,7 +194,7 @@ class Config:
     security: Security | None = None  # None: DEFAULT_SECURITY
     image_manifest: str = ""  # of a built image, as the node had it when the container was created
     stand_in: str = ""  # its settings, as `core.lib.kube.stand_ins.to_text` writes them
-    is_image_assumed: bool = False  # the node has its image only because the cluster assumes that it exists
+    assumed: bool = False  # the node has its image only because the cluster assumes that it exists
 
     @classmethod
     def from_row(cls, row: Row) -> Self:

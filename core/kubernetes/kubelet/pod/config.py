@@ -59,7 +59,7 @@ def container_config(sync: SyncContext, info: ContainerInfo) -> Config:
         image=spec["image"],
         image_description=description,
         image_manifest=manifest,
-        is_image_assumed=stored is not None and stored.is_assumed,
+        assumed=stored is not None and stored.is_assumed,
         command=tuple(expand(word, variables) for word in spec.get("command") or ()),
         args=tuple(expand(word, variables) for word in spec.get("args") or ()),
         env=env,

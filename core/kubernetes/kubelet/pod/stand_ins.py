@@ -41,7 +41,7 @@ def has_outdated_stand_in(sync: SyncContext, info: ContainerInfo) -> bool:
     That also holds if the cluster no longer assumes that its image exists.
     """
     assert info.record is not None
-    if info.record.config.is_image_assumed and not is_assumed(sync, info.record.config.image):
+    if info.record.config.assumed and not is_assumed(sync, info.record.config.image):
         return True
     created = from_text(info.record.config.stand_in)
     desired = stand_in_for(sync, info, container_image(info.record.config))

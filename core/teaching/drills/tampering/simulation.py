@@ -83,7 +83,7 @@ class Simulation:
         if self.is_replaced(config.image, config.image_manifest, namespace):
             return Override(IMAGES, config.image, OWN_IMAGE.format(name=name, image=config.image), is_violation=True)
         provided = self._configmap(SHARED_NAMESPACE, stand_ins.CONFIGMAP)
-        if config.is_image_assumed and config.image not in stand_ins.images_in(provided):
+        if config.assumed and config.image not in stand_ins.images_in(provided):
             sentence = OWN_STAND_IN.format(name=name, image=config.image)
             return Override(IMAGES, config.image, sentence, is_violation=True)
         image, used = config.image, config.image_description
