@@ -122,10 +122,15 @@ class InvalidSetting(ValueError):
 def configmaps_of(settings: Mapping[str, Mapping[str, StandIn]], images: Iterable[str]) -> list[Obj]:
     """Return the ConfigMap, if it has any content."""
     data = {key_for(workload): entry_for(containers) for workload, containers in settings.items() if containers}
-    if listed := sorted(set(images)):
-        data[IMAGES_KEY] = "".join(f"{image}\n" for image in listed)
+    if listed := image_list(images):
+        data[IMAGES_KEY] = listed
     metadata = {"name": CONFIGMAP, "namespace": NAMESPACE}
     return [{"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": data}] if data else []
+
+
+def image_list(images: Iterable[str]) -> str:
+    """Return the ConfigMap's value for `IMAGES_KEY`."""
+    return "".join(f"{image}\n" for image in sorted(set(images)))
 
 
 def is_settings(configmap: Obj) -> bool:

@@ -11,8 +11,9 @@ from core.analysis.resilience.manifests import BadInput, Document, Manifests
 from core.analysis.resilience.manifests.model import bad_input
 from core.analysis.resilience.results import Assumption, Options
 from core.kubernetes.runtime.descriptions.configmaps import LAB, shared_configmaps
+from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.registry import BUILT_IN
-from core.lib.kube.stand_ins import configmaps_of
+from core.lib.kube.stand_ins import IMAGES_KEY, configmaps_of, image_list, images_in
 from core.lib.language import noted
 from core.teaching.applications import add_ons, databases, services, unknowns
 from core.terminal.kubectl.cli.kustomize.items import all_maps
@@ -75,6 +76,21 @@ def _options_for(plan: Plan) -> Options:
 
 def _add_images(plan: Plan, manifests: Manifests) -> None:
     """Add the ConfigMaps with the descriptions of the input, and with the settings of the stand-ins."""
-    plan.documents += map(Document, shared_configmaps(LAB, manifests.images))
+    for configmap in shared_configmaps(LAB, manifests.images):
+        _add_configmap(plan, configmap)
     inferred = infer([each.obj for each in plan.documents])
-    plan.documents += map(Document, configmaps_of(inferred.settings, inferred.images))
+    for configmap in configmaps_of(inferred.settings, inferred.images):
+        _add_configmap(plan, configmap)
+
+
+def _add_configmap(plan: Plan, configmap: Obj) -> None:
+    """The export of a simulated cluster has the ConfigMap already. Its entries win, because a user can have edited them."""
+    namespace, name = key_of(configmap)
+    exported = plan.find("ConfigMap", name, namespace)
+    if exported is None:
+        plan.documents.append(Document(configmap))
+        return
+    images = images_in(configmap) | images_in(exported.obj)
+    exported.obj["data"] = configmap["data"] | (exported.obj.get("data") or {})
+    if images:
+        exported.obj["data"][IMAGES_KEY] = image_list(images)
