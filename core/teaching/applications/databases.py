@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from core.analysis.references.hosts import service_key
-from core.analysis.references.inference.application import Application
+from core.analysis.references.inference.application import Application, Variable, Workload
 from core.analysis.references.inference.named_calls import named_calls
 from core.analysis.resilience.baseline.plan import Plan
 from core.analysis.resilience.manifests import Document
@@ -35,11 +35,19 @@ BY_PORT = {
 }
 
 
+class _WithSecretHosts(Application):
+    """Reads a host in a Secret like any other. Its placeholder has a domain only if the host is outside the cluster."""
+
+    def variables(self, workload: Workload, container: Obj) -> dict[str, Variable]:
+        variables = super().variables(workload, container)
+        return {name: each._replace(is_secret=False) for name, each in variables.items()}
+
+
 def add_databases(plan: Plan) -> None:
     """An invalid object can be the database or its Service, so an input that has one gets none."""
     if plan.invalid:
         return
-    application = Application([each.obj for each in plan.documents])
+    application = _WithSecretHosts([each.obj for each in plan.documents])
     images = " ".join(image for each in application.workloads if each.is_store for image in each.images)
     missing = {
         key: (caller, port)

@@ -74,3 +74,14 @@ def test_servers_that_a_command_exposes_get_services():
         assert (outcomes(cluster), stories(cluster)) == ({"success"}, [])
         cluster.shell("kubectl scale deployment db --replicas=0")
         assert outcomes(cluster) == {"error"}
+
+
+@pytest.mark.parametrize(("host", "databases"), [("shop-postgresql", 1), ("shop.rds.example.org", 0)])
+def test_a_database_whose_host_is_in_a_secret_is_supplied(host, databases):
+    env = "{name: DB_HOST, valueFrom: {secretKeyRef: {name: login, key: host}}}"
+    text = workload("api", "acme/api:1", 80, service="type: NodePort", env=env)
+    text += f"---\napiVersion: v1\nkind: Secret\nmetadata: {{name: login}}\nstringData: {{host: {host}}}\n"
+    with imported({"all.yaml": text}) as cluster:
+        assert len(sentences(cluster, "supplied")) == databases
+        assert sum("($DB_HOST)" in each for each in sentences(cluster, "stand-in")) == databases
+        assert (outcomes(cluster), stories(cluster)) == ({"success"}, [])
