@@ -1,6 +1,5 @@
 """`manage.py cluster import`: opens an exported cluster unchanged, or manifests as a running application."""
 
-import os
 import sys
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from io import BytesIO
@@ -32,17 +31,11 @@ def import_paths(paths: Sequence[str], name: str, write: Write) -> str:
             if len(paths) > 1:
                 raise BadCluster(f"{path} is an exported cluster; import it alone")
             return _open_export(stdin if path == "-" else content or Path(path).read_bytes(), name, write)
-    manifests = read_paths(paths, BytesIO(stdin), _base_of(paths))
+    manifests = read_paths(paths, BytesIO(stdin), hides_folders=True)  # exports keep the names of the files
     cluster = open_application(manifests, name=name, requester=LOCAL, on_progress=lambda text: write(f"{text}..."))
     for line in _lines(assumptions_of(cluster)):
         write(line)
     return f"\ncluster {cluster.name} imported\nopen:    {web_url()}{page_of(cluster)}\nkubectl: {export_line(cluster.name)}"
-
-
-def _base_of(paths: Sequence[str]) -> str:
-    """Return the folder that contains all inputs. The cluster stores the names of its files, and exports keep them."""
-    parents = [os.path.dirname(os.path.abspath(path)) for path in paths if path != "-"]
-    return os.path.commonpath(parents) if parents else ""
 
 
 def _content_of(path: Path) -> bytes:

@@ -89,3 +89,14 @@ def test_a_cluster_keeps_no_path_of_the_machine(tmp_path):
     assert "base/api.yaml:" in output
     assert tmp_path.name not in output
     assert tmp_path.name.encode() not in gzip.decompress(forks.pack(Cluster.objects.get()))
+
+
+def test_inputs_in_unrelated_folders_are_named_from_their_own_parents(tmp_path):
+    files = {"home/alice/k8s/db.yaml": QUIZ["db.yaml"], "home/alice/k8s/a.yaml": "a: 1", "srv/acme/k8s/a.yaml": "a: 1"}
+    for name, text in files.items():
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / name).write_text(text)
+    output = manage("cluster", "import", str(tmp_path / "home/alice/k8s"), str(tmp_path / "srv/acme/k8s"))
+    assert "  k8s/a.yaml: " in output
+    assert "  2/k8s/a.yaml: " in output
+    assert b"alice" not in gzip.decompress(forks.pack(Cluster.objects.get()))

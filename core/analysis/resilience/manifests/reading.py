@@ -26,14 +26,17 @@ TOO_MANY_ARCHIVES = noted("choose at most {most} archives")
 LEFT_OUT = noted("The file is too large, or a link, so it is skipped.")
 
 
-def read_paths(paths: Iterable[str | os.PathLike[str]], stdin: BinaryIO | None = None, base: str = "") -> Manifests:
+def read_paths(
+    paths: Iterable[str | os.PathLike[str]], stdin: BinaryIO | None = None, *, hides_folders: bool = False
+) -> Manifests:
     """Read files, folders and archives from the disk. The path `-` is standard input. Raises BadInput.
 
-    With a `base` folder, the names of all files are relative to it.
+    With `hides_folders`, the name of each file is relative to the folder that contains its input.
     """
-    disk, contents = Disk(base), Contents()
+    contents = Contents()
     names = dict.fromkeys(os.fspath(each) for each in paths)
-    for path in names:
+    disks = _disks_for(names) if hides_folders else dict.fromkeys(names, Disk())
+    for path, disk in disks.items():
         if URL.match(path):
             raise bad_input(NO_URLS)
         absolute = os.path.abspath(path)
@@ -66,6 +69,17 @@ def read_files(files: Mapping[str, bytes]) -> Manifests:
     else:
         _add_upload(contents, upload)
     return contents.result()
+
+
+def _disks_for(paths: Iterable[str]) -> dict[str, Disk]:
+    """An input that has the name of an earlier one gets its position as a prefix, so that their files differ."""
+    disks: dict[str, Disk] = {}
+    first_parents: dict[str, str] = {}
+    for position, path in enumerate(paths, 1):
+        parent, name = os.path.split(os.path.abspath(path))
+        is_first = first_parents.setdefault(name, parent) == parent
+        disks[path] = Disk(parent, "" if is_first else f"{position}/")
+    return disks
 
 
 def _add_archive(contents: Contents, name: str, file: IO[bytes], *, is_alone: bool) -> None:

@@ -33,10 +33,10 @@ class Source(Protocol):
 
 
 class Disk:
-    """The files of the user who runs the command. With a `base` folder, every label is relative to it."""
+    """The files of the user who runs the command. With a `base` folder, every label is relative to it, after `prefix`."""
 
-    def __init__(self, base: str = "") -> None:
-        self.base = base
+    def __init__(self, base: str = "", prefix: str = "") -> None:
+        self.base, self.prefix = base, prefix
 
     def read(self, path: str) -> bytes:
         """See `Source`."""
@@ -58,7 +58,7 @@ class Disk:
         """Without a base, only a file below the working directory has a relative name."""
         is_relative = bool(self.base) or Path(path).is_relative_to(Path.cwd())
         name = os.path.relpath(path, self.base or None) if is_relative else path
-        return name.encode(errors="replace").decode()
+        return self.prefix + name.encode(errors="replace").decode()
 
     def resolve(self, path: str) -> str:
         """See `Source`."""
