@@ -15,12 +15,14 @@ from urllib.parse import unquote
 
 from core.lib.confidential import ConfidentialValues, Value, names_in_object, values_in_entry, values_in_object
 from core.lib.confidential.passwords import COMMAND_FIELDS, passwords_in_object
+from core.lib.confidential.spans import substituted
 from core.lib.confidential.words import PASSWORD_KEY, is_public, is_setting
 from core.lib.kube import unreadable
 from core.lib.kube.manifests import manifest_of
 from core.lib.kube.objects import Obj
 from core.lib.kube.wellknown import TOKEN_SECRET
 from core.lib.language import noted
+from core.lib.language.notes import fixed_parts
 from core.linux.programs.registry import PROGRAMS
 
 NO_CONTENT = noted("The content of {key} in {name}, for which a placeholder cannot work")
@@ -74,6 +76,13 @@ class Placeholders:
         if self._filter.is_public(word := content.strip()):
             return f"{self.text(command)}\n{content.replace(word, self._placeholder(word))}"
         return self._filter.replace(text, self._placeholder)
+
+    def note(self, text: str) -> str:
+        """Return a `noted` text with the placeholders. A value stays where it is one of the message's own words."""
+        spans = self._filter.find(text)
+        fixed = fixed_parts(text) if spans else []
+        quoted = [span for span in spans if not any(span.start in part and span.end - 1 in part for part in fixed)]
+        return substituted(text, quoted, lambda span: span.rewritten(self._placeholder))
 
     def object(self, obj: Obj) -> Obj | None:
         """Return a copy of an object with the placeholders, or None if the filter cannot read it."""

@@ -19,7 +19,7 @@ from string import Formatter
 
 import polib
 
-from core.lib.language.speech import ENGLISH, catalogue, compiled, decimal, language
+from core.lib.language.speech import ENGLISH, LANGUAGES, catalogue, compiled, decimal, language
 
 NOTED = "noted"  # their context in a catalogue
 LENGTH_MAX = 1000  # characters: what is longer is no note
@@ -112,6 +112,19 @@ def _fitting(text: str, code: str) -> Iterator[tuple[Mould, dict[str, str]]]:
     for piece, mould in moulds(code):
         if piece in text and (values := mould.values(text)) is not None:
             yield mould, values
+
+
+def fixed_parts(text: str) -> list[range]:
+    """Return where a note has the words of its message, and none of its values. A text that fits no message has none."""
+    fitting = (each for code in LANGUAGES if code != ENGLISH for each in _fitting(text, code))  # English has no catalog
+    for mould, values in fitting:
+        if mould.is_wordy:
+            parts, start = [], 0
+            for words, place in zip(mould.words, (*mould.places, ""), strict=True):
+                parts.append(range(start, start + len(words)))
+                start += len(words) + len(values.get(place, ""))
+            return parts if start == len(text) else []  # a place can occur twice, with different values
+    return []
 
 
 @lru_cache(maxsize=4096)

@@ -118,7 +118,7 @@ def without_secret_values(manifests: Manifests, now: float) -> Manifests:
     skipped += [each.note(CHAOS.format(object=each.title)) for each in manifests.chaos]
 
     def replaced(messages: Iterable[Assumption]) -> tuple[Assumption, ...]:
-        return tuple(replace(each, text=placeholders.text(each.text)) for each in dict.fromkeys(messages))
+        return tuple(replace(each, text=placeholders.note(each.text)) for each in dict.fromkeys(messages))
 
     return Manifests(
         documents=tuple(kept),
@@ -131,7 +131,6 @@ def without_secret_values(manifests: Manifests, now: float) -> Manifests:
 
 
 def _notice(count: int) -> Iterator[Assumption]:
-    """It quotes no input, so a value that is one of its words must not be replaced in it."""
     if count:
         yield Assumption(
             noted_n(

@@ -10,6 +10,7 @@ import yaml
 from django.db import connection
 
 from core.analysis.resilience.manifests import Document, Manifests, read_files
+from core.analysis.resilience.results import Assumption
 from core.lib.kube.wellknown import LAST_APPLIED
 from core.lib.kubeadm import pki
 from core.simulator.engine.history import forks
@@ -144,3 +145,23 @@ def test_a_value_that_is_a_word_of_the_notice_leaves_the_notice_whole():
     text = yaml.dump(secret("login", stringData={"password": "placeholder"}))
     (notice,) = without_secret_values(read_files({"all.yaml": text.encode()}), START).assumptions
     assert notice.text == "The values of 1 Secret are replaced with placeholders."
+
+
+@pytest.mark.parametrize("word", ["placeholder", "file", "skipped", "definition", "defined"])
+def test_a_value_is_replaced_only_where_a_note_quotes_the_input(word):
+    def notes(password):
+        first, second = (secret("login", stringData={"password": password, "config": text}) for text in ("", "a\nb"))
+        files = {"all.yaml": yaml.dump_all([first, second]).encode(), "values.yaml": b"a: 1"}
+        manifests = without_secret_values(read_files(files), START)
+        return manifests.assumptions, manifests.skipped
+
+    assert notes(word) == notes("c0rrect-horse")
+
+
+@pytest.mark.parametrize("value", ["render", "Helm cannot", "chart: no"])
+def test_a_value_that_a_note_quotes_is_replaced(value):
+    note = Assumption(f"Helm cannot render this chart: no {value}")
+    manifests = Manifests((Document(secret("login", stringData={"password": value})),), untested=(note,))
+    (shown,) = without_secret_values(manifests, START).untested
+    assert shown.text.startswith("Helm cannot render this ")
+    assert value not in shown.text.removeprefix("Helm cannot render")
