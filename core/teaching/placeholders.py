@@ -13,11 +13,12 @@ from itertools import count
 from typing import Any
 from urllib.parse import unquote
 
-from core.lib.confidential import ConfidentialValues, Value, names_in_object, values_in_entry, values_in_object
+from core.lib.confidential import MASK, ConfidentialValues, Value, names_in_object, values_in_entry, values_in_object
 from core.lib.confidential.passwords import COMMAND_FIELDS, passwords_in_object
 from core.lib.confidential.spans import substituted
 from core.lib.confidential.words import PASSWORD_KEY, is_public, is_setting
 from core.lib.kube import unreadable
+from core.lib.kube.import_notes import with_notes_masked
 from core.lib.kube.manifests import manifest_of
 from core.lib.kube.objects import Obj
 from core.lib.kube.wellknown import TOKEN_SECRET
@@ -101,7 +102,7 @@ class Placeholders:
 
     def _replaced(self, obj: Obj) -> Obj:
         if not _is_secret(obj):
-            replaced = self._filter.replace_in_object(obj, self._placeholder)
+            replaced = self._filter.replace_in_object(with_notes_masked(obj, MASK), self._placeholder)
             self._replace_arguments(replaced)
             return replaced
         data = {self._key(key): _base64(self._entry(key, text)) for key, text in _entries(obj)}

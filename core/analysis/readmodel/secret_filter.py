@@ -27,6 +27,7 @@ from core.lib.confidential import MASK, ConfidentialValues, Value, values_in_tex
 from core.lib.kube import unreadable
 from core.lib.kube.events import about, happened_at
 from core.lib.kube.failed_calls import CONNECTIONS, Cause, FailedCall
+from core.lib.kube.import_notes import with_notes_masked
 from core.lib.kube.objects import Obj
 from core.lib.kube.pods import runtime_uid
 from core.lib.kube.resources import CHATTER
@@ -102,6 +103,8 @@ class SecretFilter:
         elif kind == "Event" and about(obj).get("kind") == "Pod" and obj.get("message"):
             message = self._event_message(about(obj), happened_at(obj), obj.get("reason", ""), obj["message"])
             obj = obj | {"message": message}
+        elif kind == "ConfigMap":
+            obj = with_notes_masked(obj, MASK)
         return self._values.mask_beside_names(obj) if self._knows_values else self.masked(obj)
 
     @cached_property

@@ -8,6 +8,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.resilience.results import Assumption
 from core.lib.kube import users
 from core.lib.kube.addresses import Address
+from core.lib.kube.import_notes import CONFIGMAP, NAMESPACE, NAMESPACES_KEY
 from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.rates import peak_rate
@@ -16,15 +17,7 @@ from core.lib.kube.stand_ins import Call
 from core.lib.language import noted, noted_n
 from core.models import Cluster
 from core.teaching.applications.entry_points import host_of_users
-from core.teaching.applications.notes import (
-    CONFIGMAP,
-    NAMESPACE,
-    ImportAssumption,
-    ImportNotes,
-    Kind,
-    Target,
-    content_digest,
-)
+from core.teaching.applications.notes import ImportAssumption, ImportNotes, Kind, Target, content_digest
 from core.teaching.applications.stand_ins import StandInContainer, stand_in_containers
 
 STAND_IN = noted("The image {image} of {name} runs as a stand-in.")
@@ -39,7 +32,7 @@ def assumptions_of(source: Cluster | ClusterView) -> ImportNotes:
     """Return the assumptions that still hold, and what the import has left out."""
     view = source if isinstance(source, ClusterView) else ClusterView.of(source)
     configmap = view.objects.get("configmaps", NAMESPACE, CONFIGMAP)
-    namespaces = tuple(name for name in _list(configmap, "namespaces") if isinstance(name, str) and name)
+    namespaces = tuple(name for name in _list(configmap, NAMESPACES_KEY) if isinstance(name, str) and name)
     if configmap is None:
         return ImportNotes()
     assumptions = [

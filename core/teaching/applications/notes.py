@@ -7,10 +7,7 @@ from hashlib import blake2b
 from typing import NamedTuple
 
 from core.analysis.resilience.results import Assumption
-from core.lib.kube import aliases
 from core.lib.kube.objects import Obj
-
-NAMESPACE, CONFIGMAP = aliases.NAMESPACE, "application"  # where a cluster keeps its notes
 
 
 class Kind(StrEnum):

@@ -10,9 +10,10 @@ from core.analysis.resilience.baseline.plan import Plan
 from core.analysis.resilience.manifests import Document, Manifests
 from core.analysis.resilience.manifests.model import MESSAGE_MAX
 from core.analysis.resilience.results import Assumption
+from core.lib.kube.import_notes import CONFIGMAP, NAMESPACE, NAMESPACES_KEY
 from core.lib.kube.objects import Obj, labels_of
 from core.lib.language import noted
-from core.teaching.applications.notes import CONFIGMAP, NAMESPACE, Kind, Target, content_digest
+from core.teaching.applications.notes import Kind, Target, content_digest
 from core.teaching.applications.planning import ImportPlan
 
 ENTRIES_MAX = 100  # of each list, so that the ConfigMap stays below its limit of 1 MiB
@@ -36,7 +37,7 @@ def notes_configmap(view: ClusterView, manifests: Manifests, planned: ImportPlan
         "invalid": map(_entry, dict.fromkeys(plan.invalid)),
         "skipped": map(_entry, (*manifests.skipped, *manifests.untested)),
         "not-simulated": map(_entry, planned.not_simulated),
-        "namespaces": sorted(workload_namespaces(plan)),
+        NAMESPACES_KEY: sorted(workload_namespaces(plan)),
     }
     data = {key: json.dumps(list(islice(each, ENTRIES_MAX)), ensure_ascii=False) for key, each in lists.items()}
     metadata = {"name": CONFIGMAP, "namespace": NAMESPACE}

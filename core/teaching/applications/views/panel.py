@@ -15,11 +15,12 @@ from django.views.decorators.http import require_GET
 from core.analysis.readmodel.cluster_view import ClusterView, NothingThere
 from core.analysis.resilience.presentation import location
 from core.analysis.resilience.results import Assumption
+from core.lib.kube.import_notes import CONFIGMAP, NAMESPACE
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.rates import RATE_MAX, peak_rate
 from core.lib.kube.users import GROUPS_MAX, users_of
 from core.models import Cluster, ClusterObject
-from core.teaching.applications.notes import CONFIGMAP, NAMESPACE, ImportAssumption, Kind
+from core.teaching.applications.notes import ImportAssumption, Kind
 from core.terminal.kubectl.target import Target
 from core.web.common import hooks
 from core.web.common.found import cluster_named

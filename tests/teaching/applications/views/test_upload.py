@@ -10,10 +10,10 @@ from django.contrib.sessions.models import Session
 from django.core.files.uploadedfile import SimpleUploadedFile
 
 from core.analysis.resilience.results import Options
+from core.lib.kube.import_notes import CONFIGMAP, NAMESPACE
 from core.models import Cluster, ClusterObject, ResilienceRun
 from core.simulator.jobs import positions
 from core.teaching.applications import opening
-from core.teaching.applications.notes import CONFIGMAP, NAMESPACE
 from core.web.common.job_position import browser_key
 from core.web.reports import runs, work
 from tests.support.analysis.resilience.inputs.samples import manifest
