@@ -1,5 +1,6 @@
 """The calls that a Pod's stand-ins make, read from their settings. The diagram and *Why?* both use them."""
 
+import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
@@ -12,6 +13,8 @@ from core.lib.kube.objects import Key, Obj, key_of
 from core.lib.kube.pods import workload_of
 from core.lib.kube.stand_ins import CONFIGMAP, NAMESPACE, Call, StandIn, stand_in_of
 from core.linux.network.dns_misses import service_key
+
+MEMBER = re.compile(r"[\w-]+-\d+\.(.+)")  # a StatefulSet's Pod, and then its Service
 
 
 class AssumedCall(NamedTuple):
@@ -51,7 +54,7 @@ def calls_of(view: ClusterView, pod: Obj) -> Iterator[AssumedCall]:
             if address := call.address({name: each.value for name, each in variables.items()}):
                 is_secret = any(variables[name].is_secret for name in call.variables if name in variables)
                 path = "spec", "containers", index, *_place(container, call)
-                yield AssumedCall(call, address, service_key(address.host, namespace), path, is_secret)
+                yield AssumedCall(call, address, _service_of(view, address.host, namespace), path, is_secret)
 
 
 def failing_calls(view: ClusterView, pod: Obj) -> Iterator[AssumedCall]:
@@ -61,6 +64,15 @@ def failing_calls(view: ClusterView, pod: Obj) -> Iterator[AssumedCall]:
     for each in calls_of(view, pod) if targets else ():
         if not targets.isdisjoint((each.address.host, str(each.service))):
             yield each
+
+
+def _service_of(view: ClusterView, host: str, namespace: str) -> Key:
+    """`db-0.db` is the Service `db-0` in the namespace `db`, or else a Pod behind the Service `db`."""
+    key, member = service_key(host, namespace), MEMBER.fullmatch(host)
+    if member is None or view.objects.get("services", *key):
+        return key
+    parent = service_key(member[1], namespace)
+    return parent if view.objects.get("services", *parent) else key
 
 
 def _place(container: Obj, call: Call) -> Path:

@@ -163,8 +163,9 @@ def _scaled_to_zero(field: Field) -> Answer:
     """Explain a Service by the workload that has this field."""
     subject = address_of(field.resource, Key(field.namespace, field.name))
     replicas = field._replace(path=("spec", "replicas"), value="0")
-    mismatch = Mismatch(replicas, "0", "", advice=tr("Scale it to at least one replica."))
-    text = tr("{kind} {name} is scaled to 0 replicas", kind=REGISTRY[field.resource].kind, name=field.name)
+    names = {"kind": REGISTRY[field.resource].kind, "name": field.name}
+    mismatch = Mismatch(replicas, "0", "", advice=tr("Scale the {kind} {name} to at least one replica.", **names))
+    text = tr("{kind} {name} is scaled to 0 replicas", **names)
     return answer(NO_ENDPOINT, fails(text, subject, "spec.replicas", mismatch=mismatch), then=_next_endpoint())
 
 

@@ -275,7 +275,7 @@ PHRASES = {
         "grants that to",
         "has no spec.selector, so it selects no Pods",
         "Add a selector with the Pods' labels, or create an EndpointSlice",
-        "Scale it to at least one replica.",
+        "to at least one replica.",
         "Why do requests get status 404?",
         "has requests that match no rule",
         ". The closest is",
