@@ -202,9 +202,14 @@ def call_problems(view: ClusterView, count: EdgeCount) -> Iterator[str]:
     if EXPLANATIONS not in view.hidden:
         if count.retries > RETRIES_SHOWN * count.requests:
             yield tr("{percent} retries", percent=f"{100 * count.retries // count.requests} %")
-        is_mostly_refused = 2 * count.refused > count.failed  # a policy also drops the last packets to a deleted Pod
-        if count.policy and not is_mostly_refused:
+        if is_dropped_by_policy(count):
             yield tr("dropped by {policy}", policy=shortened(count.policy.rpartition("/")[2]))
+
+
+def is_dropped_by_policy(count: EdgeCount) -> bool:
+    """Return whether a NetworkPolicy explains the failures. One also drops the last packets to a deleted Pod."""
+    is_mostly_refused = 2 * count.refused > count.failed
+    return bool(count.policy) and not is_mostly_refused
 
 
 def queue_rows(view: ClusterView, group: str, count: EdgeCount) -> Iterator[Row]:

@@ -29,6 +29,7 @@ from core.web.dashboard.application.traffic import (
     call_edge,
     call_problems,
     flows_of,
+    is_dropped_by_policy,
     queue_rows,
     rate_text,
     set_flow,
@@ -169,7 +170,7 @@ def _edge(view: ClusterView, call: Call, flow: Flow, target: str, tones: dict[st
     if tones is not None and target.startswith("service/") and tones.get(target) != "bad":
         is_amber = is_failing(count) or (is_troubled(count) and target in tones)
         edge.state = State.WAITING if is_amber else State.MET
-    if count.policy and EXPLANATIONS not in view.hidden:
+    if is_dropped_by_policy(count) and EXPLANATIONS not in view.hidden:
         edge.subject = f"object/{POLICIES}/{count.policy.rpartition(',')[2]}"
     return edge
 
