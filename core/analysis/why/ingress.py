@@ -143,10 +143,22 @@ def unrouted_users(view: View, ingress: Subject) -> Answer | None:
     return None
 
 
+def _invalid_backend(view: View, service: str) -> Clause | None:
+    """Explain why an HTTPRoute cannot use the Service `namespace/name`."""
+    address = ("services", *service.split("/"))
+    for reference in references_of(view, Kind.BACKEND):
+        is_named = any(field and field.address == address for field in (reference.missing, *reference.found))
+        if is_named and reference.is_problem and reference.source.resource == HTTP_ROUTES:
+            return _clause(view, reference)
+    return None
+
+
 def at_backend(view: View, call: FailedCall, path: str) -> Clause | None:
-    """Explain an Ingress's backend that does not exist, or that does not have `path`."""
+    """Explain an invalid backend of a Gateway or an Ingress, or an Ingress's backend that does not have `path`."""
     kind, namespace, name = call.via.split("/")
     service = call.target.partition("/")[2]
+    if kind == "Gateway" and not call.pod:
+        return _invalid_backend(view, call.target)
     if kind != "Ingress" or (ingress := view.objects.get(INGRESSES, namespace, name)) is None:
         return None
     rewrite = annotations_of(ingress).get(REWRITE_TARGET)

@@ -117,10 +117,14 @@ class Transit(NamedTuple):
 
 
 class Reply(NamedTuple):
-    """A built-in server's response to all input so far. `close` ends the connection."""
+    """A built-in server's response to all input so far. `close` ends the connection.
+
+    If a Gateway responds because a backend is invalid, `backend` is the failed route under which steady load counts.
+    """
 
     data: str
     close: bool = True
+    backend: Route | None = None
 
 
 class Forward(NamedTuple):

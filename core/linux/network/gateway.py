@@ -7,7 +7,7 @@ and its first rule.
 
 import random
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import Any, NamedTuple
 
 from core.lib.kube import gateways, unreadable
@@ -39,6 +39,13 @@ class Choice(NamedTuple):
     backend: Backend
     request: Request
     response_modifiers: list[Obj]
+
+
+@dataclass(frozen=True, slots=True)
+class InvalidBackend(Response):
+    """The response for a Service that a route names but cannot use. `service` is its `namespace/name`."""
+
+    service: str = ""
 
 
 class Candidate(NamedTuple):
@@ -168,9 +175,12 @@ class GatewayProxy:
             for modifier in modifiers:
                 result = replace(result, headers=modified(result.headers, modifier))
             return result
-        if chosen is None or backend_problem(self.lookup, found.route, chosen):
+        if chosen is None or (chosen["group"], chosen["kind"]) != ("", "Service"):
             return page(500)
-        return Choice(Backend(str(target_of(found.route, chosen)), chosen["port"], result.target), result, modifiers)
+        service = str(target_of(found.route, chosen))
+        if backend_problem(self.lookup, found.route, chosen):
+            return InvalidBackend(500, TEXT, page(500).body, service=service)
+        return Choice(Backend(service, chosen["port"], result.target), result, modifiers)
 
     def _candidates(self, gateway: Obj, listener: Obj, host: str) -> Iterator[Candidate]:
         key = str(key_of(gateway))

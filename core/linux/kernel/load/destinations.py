@@ -72,6 +72,7 @@ def _route(kernel: KernelTables, origin: Pod, call: Call, protocol: str, draw: r
         return Destination(route, seconds, outcome, data=call.data)
     reply = kernel.network.respond(origin, connection, draw)
     if not isinstance(reply, Forward):
+        route = reply.backend if reply and reply.backend else route
         return Destination(route, seconds, ANSWERED, status_of(reply.data) if reply else 0)
     seconds += (reply.route.delay + reply.route.handshake) / SECOND
     outcome = "" if reply.route.error is None else ANSWERED

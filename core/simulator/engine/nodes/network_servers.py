@@ -250,9 +250,15 @@ class BuiltinServers:
             return Reply(gateway.page(404).encode(request.method) if task else "")
         client, is_tls = ingress_client(connection).address, connection.tls is not None
         choice = self.gateways.choose(found, port, request, client, draw, is_tls=is_tls)
+        via = f"Gateway/{key_of(found)}"
+        if isinstance(choice, gateway.InvalidBackend):
+            refused = Route(service=choice.service, via=via).stopped(
+                Errno.ECONNREFUSED, Stop.NO_BACKEND, choice.service
+            )
+            return Reply(choice.encode(request.method), backend=refused)
         if isinstance(choice, Response):
             return Reply(choice.encode(request.method))
-        backend = choice.backend._replace(via=f"Gateway/{key_of(found)}")
+        backend = choice.backend._replace(via=via)
         source, node = (task.pod.address, task.pod.node) if task else (_address(connection), "")
         route, status = self._connect(self.proxy, partial(self.enter, source, start=node), draw, backend)
         fallback = gateway.page(status).encode(request.method)
