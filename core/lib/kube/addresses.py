@@ -10,6 +10,8 @@ STORE_PORTS = {
     "postgres": 5432,
     "mysql": 3306,
     "mariadb": 3306,
+    "wordpress_db": 3306,
+    "pma_host": 3306,  # phpMyAdmin
     "mongo": 27017,
     "redis": 6379,
     "valkey": 6379,

@@ -45,6 +45,17 @@ def test_a_database_from_another_chart_is_supplied():
         assert any("Deployment shop-postgresql is scaled to 0" in each for each in stories(cluster))
 
 
+@pytest.mark.parametrize("user", ["root", "blog"])
+def test_a_program_that_logs_in_to_mysql_gets_its_account(user):
+    variables = {"HOST": "storage", "USER": user, "PASSWORD": "example"}
+    env = ", ".join(f"{{name: WORDPRESS_DB_{name}, value: {value}}}" for name, value in variables.items())
+    with imported({"all.yaml": workload("blog", "wordpress:6", 80, service="type: NodePort", env=env)}) as cluster:
+        assert sentences(cluster, "supplied") == [
+            "Service storage is not in the input. The simulator runs mysql:8 behind it."
+        ]
+        assert (outcomes(cluster), stories(cluster)) == ({"success"}, [])
+
+
 @pytest.mark.parametrize("database", [MEMBERS.rpartition("---")[2], MEMBERS.rpartition("---")[2] + "  replica: 1\n"])
 def test_a_database_without_its_service_stays_a_mistake(database):
     with imported({"api.yaml": api(REDIS_HOST="sessions"), "cache.yaml": database}) as cluster:
