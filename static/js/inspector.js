@@ -60,11 +60,12 @@ export class Inspector {
   listen() {
     document.addEventListener('click', (event) => {
       const link = event.target.closest?.('a[href^="#"]');
+      const shown = this.subject; // `follow` changes it before the next panel has loaded
       if (link?.hash && link.hash === location.hash) this.follow(); // no hashchange comes, but the pane may be collapsed
       if (!link?.matches('.proof, [data-opens-section]')) return;
       this.proof = link.dataset.shows ?? '';
       this.section = link.dataset.opensSection ?? '';
-      if (decodeURIComponent(link.hash.slice(1)) === this.subject) this.prove();
+      if (decodeURIComponent(link.hash.slice(1)) === shown) this.prove();
     });
     document.addEventListener('htmx:before:swap', (event) => {
       const { ctx } = event.detail;

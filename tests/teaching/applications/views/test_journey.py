@@ -33,6 +33,7 @@ def test_a_zip_runs_and_lists_its_assumptions(empty_machine, tmp_path):
 
         panel.get_by_role("link", name="Change").press("Enter")
         expect(page.locator("#stand-in textarea")).to_be_in_viewport(timeout=PATIENCE)
+        expect(page.get_by_role("heading", name="Stand-in")).to_be_focused()
 
         users = panel.locator("li:has(form)")
         users.get_by_role("button", name="Change").press("Enter")
