@@ -52,7 +52,7 @@ def show_messages(system: System, request: Request) -> Response:
     except RedisFailure as failure:
         return pages.for_browser(system, request, failure.response, lambda: Page(title=TITLE))
     missing = _missing_primary(system)
-    return pages.for_browser(system, request, Response(), lambda: _page(messages, missing))
+    return pages.for_browser(system, request, Response(), lambda: _page_of_messages(messages, missing))
 
 
 def _missing_primary(system: System) -> str:
@@ -65,7 +65,7 @@ def _missing_primary(system: System) -> str:
     return ""
 
 
-def _page(messages: list[str], missing_primary: str) -> Page:
+def _page_of_messages(messages: list[str], missing_primary: str) -> Page:
     problem = tr("You can read, but not write: the call to {target} failed.", target=to_text(missing_primary))
     return Page(
         title=TITLE,
