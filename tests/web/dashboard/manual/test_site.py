@@ -54,8 +54,8 @@ def test_every_page_is_reachable_and_every_link_and_help_topic_exists(client: Cl
     assert [url for url, document in documents.items() if len(set(document.ids)) < len(document.ids)] == []
 
 
-def test_six_tasks_come_first() -> None:
-    assert [len(contents()[0].entries), contents()[1].title] == [6, "Use"]
+def test_seven_tasks_come_first() -> None:
+    assert [len(contents()[0].entries), contents()[1].title] == [7, "Use"]
     assert contents()[0].entries[0].address == "drills/#follow-the-learning-path"
 
 
