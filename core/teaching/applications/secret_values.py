@@ -116,6 +116,8 @@ def without_secret_values(manifests: Manifests, now: float) -> Manifests:
             kept.append(replace(document, obj=obj, position=_only_with(set(_words_in(obj)), document.position)))
     skipped = [*manifests.skipped, *(each.note(RELEASE.format(object=each.title)) for each in releases)]
     skipped += [each.note(CHAOS.format(object=each.title)) for each in manifests.chaos]
+    notice = list(_notice(sum(map(_is_secret, kept))))
+    notes = [each for each in notes if each not in notice]  # the stored input of a report has it already
 
     def replaced(messages: Iterable[Assumption]) -> tuple[Assumption, ...]:
         return tuple(replace(each, text=placeholders.note(each.text)) for each in dict.fromkeys(messages))
@@ -123,7 +125,7 @@ def without_secret_values(manifests: Manifests, now: float) -> Manifests:
     return Manifests(
         documents=tuple(kept),
         images={name: placeholders.text(text) for name, text in manifests.images.items()},
-        assumptions=(*replaced(notes), *_notice(sum(map(_is_secret, kept)))),
+        assumptions=(*replaced(notes), *notice),
         untested=replaced(manifests.untested),
         skipped=replaced(skipped),
         invalid=replaced(invalid),
