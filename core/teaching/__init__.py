@@ -8,6 +8,7 @@ A package imports only those below it:
     campus/                  logins through OpenID Connect and LTI, and the scores that a learning platform gets
     classes/                 assignments, the roster, grades, the console and live drills
     applications/            opening your own manifests as a running cluster
+    material/                *Your material*: drafts of labs, drills and demos, and their editor
     links/                   links that open an exercise, or build a cluster, in another browser
     learning_path/           the pages of *Learn*, *Continue* and reviews
     exams/, challenges/      timed sets of tasks, and doing the jobs of control loops against Kubernetes

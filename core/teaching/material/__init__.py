@@ -1,0 +1,1 @@
+"""*Your material*: an instructor's drafts of labs, drills and demos, and the editor for them."""
