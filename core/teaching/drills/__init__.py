@@ -8,7 +8,6 @@
     setup, verdict, guard_rails     breaking a cluster, and judging a repair
     symptom                         whether the ticket's symptom remains after a repair
     node_responses                  undoing a learner's response to an instructor's node fault
-    access/                         the goals that compare connections and permissions
     changes/                        the objects and fields that a solution may change
     goal_tester, reasons            testing one goal, and saying why it is not met
     mount_paths                     the normalized mount paths that a goal reads

@@ -4,12 +4,12 @@ from contextlib import suppress
 from functools import partial
 from typing import NamedTuple
 
-from core.teaching.drills.access.comparison import access_difference
-from core.teaching.drills.access.snapshot import AccessState
 from core.teaching.drills.goals import Criteria, Goal
 from core.teaching.drills.mount_paths import NormalizedMountsContext
 from core.teaching.drills.reasons import error_in, why_no_pod, why_not_rolled_out, wrong_response
 from core.teaching.drills.script import Script
+from core.teaching.exercise_format.access.comparison import access_difference
+from core.teaching.exercise_format.access.snapshot import AccessState
 from core.teaching.expressions.cel_context import CelContext, mark
 from core.teaching.expressions.compiling import Expression, NotYet
 from core.teaching.expressions.mismatch import Mismatch, excerpt, output_mismatch

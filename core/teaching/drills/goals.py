@@ -2,10 +2,10 @@
 
 from dataclasses import dataclass, replace
 
-from core.teaching.drills.access.comparison import ACCESS_KEYS, AccessGoal, read_access_goal
 from core.teaching.drills.changes.entries import Entry, read_entries
 from core.teaching.drills.guard_rails import NAMES
 from core.teaching.drills.script import Script
+from core.teaching.exercise_format.access.comparison import ACCESS_KEYS, AccessGoal, read_access_goal
 from core.teaching.exercise_format.clauses import CommandGoal
 from core.teaching.expressions.compiling import Expression
 from core.teaching.parsing.fields import Fields

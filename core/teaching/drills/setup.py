@@ -5,11 +5,11 @@ from typing import NamedTuple
 from core.linux.kernel.inodes import Tree
 from core.models import Component, Fault
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
-from core.teaching.drills.access.snapshot import take_snapshot
 from core.teaching.drills.baseline import ACCESS, VERSIONS, Setting
 from core.teaching.drills.changes.machines import watched_settings
 from core.teaching.drills.changes.snapshot import encode_versions, snapshot_of
 from core.teaching.drills.script import Script
+from core.teaching.exercise_format.access.snapshot import take_snapshot
 from core.teaching.exercise_format.model.lab import Beginning
 from core.teaching.goals.home_files import provided_files
 from core.teaching.scripts.virtual_cluster import ScriptFailed, VirtualCluster

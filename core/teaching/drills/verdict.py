@@ -14,7 +14,6 @@ from core.lib.language import noted
 from core.linux.kernel.inodes import Tree
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.jobs.work import metered_separately
-from core.teaching.drills.access.snapshot import AccessState, lazy_snapshot
 from core.teaching.drills.baseline import Exemptions, Setting, regressions
 from core.teaching.drills.change_review import Review, review_changes
 from core.teaching.drills.changes.comparison import Change
@@ -30,6 +29,7 @@ from core.teaching.drills.symptom import Symptom
 from core.teaching.drills.tampering.override import REPLACED
 from core.teaching.drills.tampering.protection import NO_WRITES, Protection
 from core.teaching.drills.workarounds import disabled_authorization, find_workarounds
+from core.teaching.exercise_format.access.snapshot import AccessState, lazy_snapshot
 from core.teaching.expressions.mismatch import Mismatch
 from core.teaching.expressions.recent_traffic import DELAY, WINDOW
 from core.teaching.scripts.internal_errors import fails_on_internal_error

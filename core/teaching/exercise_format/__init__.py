@@ -5,6 +5,7 @@ Exercises are graded and stored in their original language, by step ID, and tran
     loading/                     `lab.yaml` and `lesson.md`, the registry of exercises, and the editions of assignments
     steps/                       the kinds of step
     clauses, broken_references   the goals of a step
+    access/                      the goals that compare connections, permissions and routes
     question, answer_types       the question of a step, and its types of answer
     deviations                   the field `instead`
     code/, worlds/               the interpreter of coding steps, and their test scenarios

@@ -6,8 +6,8 @@ from core.lib.kube.gateways import GATEWAYS, HTTP_ROUTES
 from core.lib.kube.ingresses import CONTROLLER, INGRESS_CLASSES, INGRESSES
 from core.lib.kube.wellknown import SERVICE_NAME
 from core.linux.network.objects import SLICES
-from core.teaching.drills.access.comparison import access_difference, read_access_goal
-from core.teaching.drills.access.snapshot import AccessState
+from core.teaching.exercise_format.access.comparison import access_difference, read_access_goal
+from core.teaching.exercise_format.access.snapshot import AccessState
 from core.teaching.parsing.fields import BadLab, Fields
 from tests.support.kubernetes.cloud.gateway.builders import gateway, path, route, rule
 

@@ -14,9 +14,9 @@ from core.linux.network.policy import Peer
 from core.linux.network.possible_peers import address_ranges, future_namespaces, possible_pods
 from core.linux.network.reachability import is_active, peer_of
 from core.linux.network.servers import COREDNS, INGRESS_NGINX
-from core.teaching.drills.access.connection_rules import EVERY_NAMESPACE, Scope
-from core.teaching.drills.access.snapshot import AccessState
-from core.teaching.drills.access.workloads import workload_key
+from core.teaching.exercise_format.access.connection_rules import EVERY_NAMESPACE, Scope
+from core.teaching.exercise_format.access.snapshot import AccessState
+from core.teaching.exercise_format.access.workloads import workload_key
 
 Labels = frozenset[tuple[str, str]]
 

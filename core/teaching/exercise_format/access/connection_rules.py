@@ -6,7 +6,7 @@ from ipaddress import IPv4Network
 from typing import NamedTuple
 
 from core.linux.network.ports import ALL_PORTS, PORT_MAX, Ports
-from core.teaching.drills.access.workloads import read_workload
+from core.teaching.exercise_format.access.workloads import read_workload
 from core.teaching.parsing.fields import Fields
 
 ALLOW, DENY, KEEP, IGNORE = EXPECTATIONS = ("allow", "deny", "keep", "ignore")

@@ -16,8 +16,8 @@ from core.lib.kube.ingresses import INGRESSES
 from core.lib.kube.objects import Obj
 from core.lib.kube.steps import StepLimit
 from core.linux.programs.http import Request
-from core.teaching.drills.access.route_rules import RouteGoal
-from core.teaching.drills.access.snapshot import ListObjects
+from core.teaching.exercise_format.access.route_rules import RouteGoal
+from core.teaching.exercise_format.access.snapshot import ListObjects
 
 METHODS = ("GET", "POST", "PUT", "DELETE", "PATCH", "HEAD", "OPTIONS", "CONNECT", "TRACE")
 STEPS_MAX = 20_000  # requests times matches

@@ -5,8 +5,8 @@ from dataclasses import dataclass
 from itertools import islice, product
 
 from core.kubernetes.apiserver.access.permissions import Permission
-from core.teaching.drills.access.connection_rules import EVERY_NAMESPACE
-from core.teaching.drills.access.workloads import read_workload
+from core.teaching.exercise_format.access.connection_rules import EVERY_NAMESPACE
+from core.teaching.exercise_format.access.workloads import read_workload
 from core.teaching.parsing.fields import Fields
 
 PERMISSIONS_MAX = 500  # in one list

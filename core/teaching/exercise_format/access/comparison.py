@@ -2,13 +2,13 @@
 
 from core.lib.kube.steps import TooComplex
 from core.lib.language import noted
-from core.teaching.drills.access.connection_rules import ConnectionRule, read_connection_rules
-from core.teaching.drills.access.connections import connection_difference
-from core.teaching.drills.access.permission_rules import PermissionGoal, read_permission_goal
-from core.teaching.drills.access.permissions import permission_difference
-from core.teaching.drills.access.route_rules import RouteGoal, read_route_goal
-from core.teaching.drills.access.routes import route_difference
-from core.teaching.drills.access.snapshot import AccessState
+from core.teaching.exercise_format.access.connection_rules import ConnectionRule, read_connection_rules
+from core.teaching.exercise_format.access.connections import connection_difference
+from core.teaching.exercise_format.access.permission_rules import PermissionGoal, read_permission_goal
+from core.teaching.exercise_format.access.permissions import permission_difference
+from core.teaching.exercise_format.access.route_rules import RouteGoal, read_route_goal
+from core.teaching.exercise_format.access.routes import route_difference
+from core.teaching.exercise_format.access.snapshot import AccessState
 from core.teaching.parsing.fields import Fields
 
 ACCESS_KEYS = ("connections", "permissions", "routes")

@@ -12,10 +12,10 @@ from core.linux.network.gateway_filters import REDIRECTS, host_of
 from core.linux.network.ingress import Backend, Proxy
 from core.linux.network.objects import ListedObjects
 from core.linux.programs.http import Request, Response
-from core.teaching.drills.access.route_requests import distinct_requests
-from core.teaching.drills.access.route_rules import RouteGoal, RouteRule
-from core.teaching.drills.access.snapshot import AccessState
-from core.teaching.drills.access.workloads import workload_key
+from core.teaching.exercise_format.access.route_requests import distinct_requests
+from core.teaching.exercise_format.access.route_rules import RouteGoal, RouteRule
+from core.teaching.exercise_format.access.snapshot import AccessState
+from core.teaching.exercise_format.access.workloads import workload_key
 
 NO_GATEWAY = noted("The Gateway {name} has no working listener on port {port}.")
 WRONG_BACKEND = noted("The request {request} goes to port {port} of the Service {name}.")

@@ -12,10 +12,10 @@ from core.linux.network.policy import named_ports
 from core.linux.network.ports import ALL_PORTS, NO_PORTS, Ports
 from core.linux.network.possible_peers import UNDECLARED_PORT
 from core.linux.network.reachability import Connection, Profile, Reachability
-from core.teaching.drills.access.connection_rules import ALLOW, DENY, IGNORE, ConnectionRule
-from core.teaching.drills.access.endpoints import Endpoint, EndpointSet, Match
-from core.teaching.drills.access.snapshot import AccessState
-from core.teaching.drills.access.workloads import NO_PODS
+from core.teaching.exercise_format.access.connection_rules import ALLOW, DENY, IGNORE, ConnectionRule
+from core.teaching.exercise_format.access.endpoints import Endpoint, EndpointSet, Match
+from core.teaching.exercise_format.access.snapshot import AccessState
+from core.teaching.exercise_format.access.workloads import NO_PODS
 
 KINDS_MAX = 150  # of endpoints that the policies or the goal tell apart
 NAMES_MAX = 3  # in one sentence

@@ -4,8 +4,8 @@ from typing import NamedTuple
 
 from core.linux.network.gateway_filters import host_of
 from core.linux.programs.http import Request
-from core.teaching.drills.access.connection_rules import RULES_MAX
-from core.teaching.drills.access.workloads import read_workload
+from core.teaching.exercise_format.access.connection_rules import RULES_MAX
+from core.teaching.exercise_format.access.workloads import read_workload
 from core.teaching.parsing.fields import Fields
 
 EXPECTATIONS = ("service", "workload", "status", "ignore")

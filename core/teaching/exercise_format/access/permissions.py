@@ -10,9 +10,9 @@ from core.lib.kube.requests import User, service_account
 from core.lib.kube.steps import StepLimit
 from core.lib.language import noted
 from core.linux.network.reachability import is_active
-from core.teaching.drills.access.permission_rules import PermissionGoal, in_namespace
-from core.teaching.drills.access.snapshot import AccessState
-from core.teaching.drills.access.workloads import NO_PODS, workload_key
+from core.teaching.exercise_format.access.permission_rules import PermissionGoal, in_namespace
+from core.teaching.exercise_format.access.snapshot import AccessState
+from core.teaching.exercise_format.access.workloads import NO_PODS, workload_key
 
 STEPS_MAX = 500_000  # comparisons of a permission with a rule
 NAME_MAX = 120  # characters of a permission or a subject in a sentence
