@@ -165,8 +165,11 @@ class Placeholders:
         for structure in STRUCTURES:
             if found := structure.fullmatch(value):
                 return self._with_parts_replaced(found)
-        self._by_value[value] = next(self._unused)
+        self._by_value[value] = self._new_placeholder(value)
         return self._by_value[value]
+
+    def _new_placeholder(self, value: str) -> str:
+        return next(self._unused)
 
     def _with_parts_replaced(self, found: re.Match[str]) -> str:
         pieces, position = [], 0

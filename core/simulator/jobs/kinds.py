@@ -33,7 +33,7 @@ class Kind:
 _EXERCISE = "core.teaching.scripts.jobs.run_job"
 _APPLICATION = "core.teaching.game_days.own_application.measuring.measure"
 _DEMO = "core.teaching.demos.jobs.run_job"
-_SAVE_DEMO = "core.teaching.demo_saving.jobs.run_job"
+_SAVE_DEMO = "core.teaching.history_scripts.demo_job.run_job"
 _FIX = "core.analysis.incidents.fixes.search.search"
 _RECORDING = "core.web.dashboard.recording.jobs.run_job"
 _WARM_EXERCISES = "core.teaching.scripts.jobs.warm_up"

@@ -1,26 +1,18 @@
 """The page *Save as demo*."""
 
-from functools import partial
 from http import HTTPStatus
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_http_methods
 
-from core.lib.language import language, tr, translate_noted
-from core.models import UserCommand
-from core.models.secret_attempts import attempts_in
-from core.simulator.engine.lifecycle.checkpoint import take_with_short_lock
-from core.simulator.jobs import positions
-from core.simulator.jobs.client import JobClient
-from core.simulator.jobs.protocol import JobFailed
-from core.teaching.drills.saving.views import hidden_fault_refusal
-from core.terminal.workstation import line_batches
-from core.terminal.workstation.home import home_of_user
+from core.lib.language import tr
+from core.teaching.history_scripts.demos import demo_of
+from core.teaching.history_scripts.jobs import Refused, hidden_fault_refusal
 from core.web.common.access.rights import Permission
-from core.web.common.access.visitor import requester_for, visitor_of
+from core.web.common.access.visitor import visitor_of
 from core.web.common.found import cluster_named
-from core.web.common.pages import is_connected, waits_for_job
+from core.web.common.pages import waits_for_job
 
 TEXT = "text/plain; charset=utf-8"
 
@@ -35,20 +27,8 @@ def save(request: HttpRequest, name: str) -> HttpResponse:
     if refusal or request.method == "GET":
         status = HTTPStatus.FORBIDDEN if refusal else HTTPStatus.OK
         return render(request, "labs/save_demo.html", {"cluster": cluster, "refusal": refusal}, status=status)
-    line_batches.store(home := home_of_user(visitor.user))
-    saved = cluster.checkpoints.all()
-    commands = UserCommand.objects.filter(cluster=cluster, home=home)
-    client = JobClient("save-demo", requester_for(visitor), is_connected)
-    publish = partial(positions.publish, kind=positions.SCENE)
-
-    def arguments() -> tuple[object, ...]:
-        state = take_with_short_lock(cluster)
-        return state, list(saved), list(commands), language(), attempts_in(cluster.pk).values
-
     try:
-        script = client.file(arguments, publish)
-    except JobFailed as error:
-        return HttpResponse(translate_noted(str(error)), TEXT, HTTPStatus.BAD_REQUEST)
-    finally:
-        publish(0)
+        script = demo_of(request, cluster)
+    except Refused as error:
+        return HttpResponse(str(error), TEXT, HTTPStatus.BAD_REQUEST)
     return HttpResponse(script, TEXT, headers={"Content-Disposition": f'attachment; filename="{name}.txt"'})

@@ -6,11 +6,7 @@ text is untrusted. Its script runs as a job, on a cluster and a workstation of i
     fragments, description   the formats of a fragment, and of a cluster description, whose size `limits` checks
     exercises                resumes or starts an exercise, a demo or a starting point
     setup                    creates the cluster of a description
-    original, history        read the cluster to copy, and what happened since its first fault
-    draft, user_objects      describe that cluster, with the objects and fields that its users wrote
-    faults, node_files,      the steps of a draft's script, which `timeline` orders and `pod_names` completes
-    writes, earlier_writes,
-    endpoint_writes
+    draft                    describes a cluster, with the parts of `history_scripts`
     trial, comparison        open a draft, and list how its cluster differs
     copy_views               the dialog that copies a link
     access                   which clusters get no link

@@ -23,7 +23,9 @@ from core.web.dashboard.portable_links import link_address, site_address
 @require_GET
 def cluster_link(request: HttpRequest, name: str) -> HttpResponse:
     """Show the link to the cluster's objects and faults, with its text and what it omits. It takes a `view`."""
-    from core.teaching.links.original import read_original  # these import all of Why?, which would delay the start
+    from core.teaching.history_scripts.original import (
+        read_original,  # these import all of Why?, which would delay the start
+    )
     from core.teaching.links.setup import JOB
     from core.teaching.links.trial import copy_of
 

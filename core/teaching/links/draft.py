@@ -25,21 +25,21 @@ from core.simulator.engine.injection.chaos_mesh.experiments import owner_of
 from core.simulator.engine.lifecycle.shape import BadCluster
 from core.simulator.faults.pods import owner_label
 from core.teaching.drills.guard_rails import is_rolled_out
-from core.teaching.drills.saving import capture
-from core.teaching.drills.saving.capture import argument_of, quoted_json
-from core.teaching.drills.saving.files import as_yaml
+from core.teaching.history_scripts import capture
+from core.teaching.history_scripts.capture import argument_of, quoted_json
+from core.teaching.history_scripts.earlier_writes import remaining_writes
+from core.teaching.history_scripts.faults import POD, fault_steps
+from core.teaching.history_scripts.history import History, creation_time, deletion_time
+from core.teaching.history_scripts.node_files import edit_step, net_edits
+from core.teaching.history_scripts.original import StoppedCluster
+from core.teaching.history_scripts.pod_names import PodNames
+from core.teaching.history_scripts.timeline import Step, with_waits
+from core.teaching.history_scripts.user_objects import HELM_RELEASE, UserObjects, is_of_chaos_mesh, uid_of
+from core.teaching.history_scripts.writes import WriteCommands, create_command, is_repeated, writable
+from core.teaching.history_scripts.yaml_text import as_yaml
 from core.teaching.links import limits
 from core.teaching.links.comparison import Scope
 from core.teaching.links.description import DEFAULTS, Placement
-from core.teaching.links.earlier_writes import remaining_writes
-from core.teaching.links.faults import POD, fault_steps
-from core.teaching.links.history import History, creation_time, deletion_time
-from core.teaching.links.node_files import edit_step, net_edits
-from core.teaching.links.original import StoppedCluster
-from core.teaching.links.pod_names import PodNames
-from core.teaching.links.timeline import Step, with_waits
-from core.teaching.links.user_objects import HELM_RELEASE, UserObjects, is_of_chaos_mesh, uid_of
-from core.teaching.links.writes import WriteCommands, create_command, is_repeated, writable
 from core.teaching.placeholders import NO_CONTENT, NO_UNREADABLE, Placeholders
 from core.teaching.scripts.virtual_cluster import VirtualCluster
 from core.terminal.kubectl.manifest.documents import DOCUMENTS_MAX

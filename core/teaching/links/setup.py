@@ -22,9 +22,9 @@ from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.protocol import JobDied, JobFailed, Requester
 from core.simulator.jobs.work import MeteredDriver, metered
 from core.teaching.drills.jobs import LEAD
-from core.teaching.drills.saving.capture import LAST_KINDS
 from core.teaching.drills.setup import NODES_READY
 from core.teaching.expressions.cel_context import mark
+from core.teaching.history_scripts.capture import LAST_KINDS
 from core.teaching.links.description import Description
 from core.teaching.links.limits import ScriptLimits
 from core.teaching.scripts import jobs

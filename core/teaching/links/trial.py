@@ -19,12 +19,12 @@ from core.models import State
 from core.simulator.engine.lifecycle.shape import BadCluster
 from core.simulator.jobs.work import metered
 from core.teaching.expressions.cel_context import mark
+from core.teaching.history_scripts.original import Original, StoppedCluster
+from core.teaching.history_scripts.user_objects import UserObjects
 from core.teaching.links.comparison import Contents, contents_of, differences
 from core.teaching.links.description import parse_description
 from core.teaching.links.draft import Draft, draft_of
-from core.teaching.links.original import Original, StoppedCluster
 from core.teaching.links.setup import WORK_MAX, before_script
-from core.teaching.links.user_objects import UserObjects
 from core.teaching.scripts import jobs
 from core.teaching.scripts.actions import ActionContext
 from core.teaching.scripts.virtual_cluster import START, ScriptFailed, VirtualCluster

@@ -11,7 +11,7 @@ outlets:
     code: [core.teaching.links, core.teaching.placeholders]
   saved_demo:
     routes: [save-demo]
-    code: [core.teaching.demo_saving]
+    code: [core.teaching.history_scripts]
   read_only_view:
     routes: [stage, snapshot, replay, text, inspect-subject]
     alike: [shared, shared-page, embed, embed-page]

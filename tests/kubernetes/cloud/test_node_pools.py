@@ -24,7 +24,7 @@ from core.simulator.engine.lifecycle.checkpoint import take
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
 from core.simulator.faults import NothingToDo, UnknownTarget, act
-from core.teaching.demo_saving.scenes import steps_of
+from core.teaching.history_scripts.scenes import steps_of
 from core.teaching.scripts.virtual_cluster import START, ScriptFailed, VirtualCluster
 from core.terminal.kubectl.manifest.resources import requests_for
 from tests.support.linux.programs.node.shell import on_node

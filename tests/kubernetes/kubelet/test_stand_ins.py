@@ -10,9 +10,9 @@ import yaml
 from core.analysis.references.stand_ins import infer
 from core.lib.kube.pods import container_statuses, is_ready
 from core.lib.kube.stand_ins import CONFIGMAP, Call, StandIn, configmaps_of, entry_for
-from core.teaching.drills.saving.capture import capture
 from core.teaching.drills.tampering.protection import overrides_in
 from core.teaching.exercise_format.model.lab import Beginning
+from core.teaching.history_scripts.capture import capture
 from core.teaching.scripts.virtual_cluster import VirtualCluster
 from tests.support.kubernetes.own_application import database, deployment, manifest, service
 from tests.support.teaching.links import link_of, opened

@@ -17,10 +17,10 @@ from core.simulator.engine.history import checkpoints, forks
 from core.simulator.engine.lifecycle import checkpoint
 from core.simulator.faults import act
 from core.teaching.authoring.checking import check_lab
-from core.teaching.demo_saving.draft import script_text
 from core.teaching.demos.script import read_script
-from core.teaching.drills.saving.capture import capture
 from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.history_scripts.capture import capture
+from core.teaching.history_scripts.demo_text import script_text
 from core.teaching.parsing.problems import BadLab
 from core.teaching.scripts.virtual_cluster import START, VirtualCluster
 from tests.support.world import World

@@ -46,7 +46,7 @@ ENTRIES = {
     "core/teaching/urls.py",
     "core/web/reports/urls.py",
     "core/web/reports/work.py",  # named in the table of job kinds
-    "core/teaching/demo_saving/jobs.py",
+    "core/teaching/history_scripts/demo_job.py",
     "cluster_viz/__main__.py",
     "cluster_viz/asgi.py",
     "cluster_viz/beat.py",

@@ -8,8 +8,8 @@ from typing import NamedTuple
 from core.analysis.gaps import gaps_of
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.simulator.engine.creation.beginning import Beginning
+from core.teaching.history_scripts.original import read_original
 from core.teaching.links.description import parse_description
-from core.teaching.links.original import read_original
 from core.teaching.links.setup import set_up
 from core.teaching.links.trial import Copy, copy_of
 from core.teaching.scripts.script import read_script

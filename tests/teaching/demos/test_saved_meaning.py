@@ -12,8 +12,8 @@ from core.simulator.engine.creation.beginning import Beginning
 from core.simulator.engine.history import checkpoints, forks
 from core.simulator.engine.lifecycle.checkpoint import take
 from core.simulator.faults import act
-from core.teaching.demo_saving import jobs
-from core.teaching.drills.saving.capture import capture
+from core.teaching.history_scripts import demo_job
+from core.teaching.history_scripts.capture import capture
 from core.teaching.scripts.virtual_cluster import START, VirtualCluster
 from core.terminal.workstation import user_log
 from tests.support.teaching.labs.saving_demos import enter, omissions, played, save, saved_in_this_process, wait
@@ -108,7 +108,7 @@ def test_script_is_played_after_its_last_substitution(tmp_path, monkeypatch):
     def break_command(scenes, *_):
         scenes[-1].command = "false"
 
-    monkeypatch.setattr(jobs, "inline_variables", break_command)
+    monkeypatch.setattr(demo_job, "inline_variables", break_command)
     world = World(members=1, workers=0)
     with learner_at(world) as shell:
         enter(world, shell, "echo kept")

@@ -13,10 +13,10 @@ from core.simulator.engine.lifecycle.checkpoint import take
 from core.simulator.engine.lifecycle.status import etcd_status
 from core.simulator.engine.nodes.volume_contents import seed_node_files
 from core.simulator.faults import act
-from core.teaching.demo_saving import jobs
-from core.teaching.demo_saving.scenes import INTERACTIVE
 from core.teaching.demos import virtual
-from core.teaching.drills.saving.capture import capture
+from core.teaching.history_scripts import demo_job
+from core.teaching.history_scripts.capture import capture
+from core.teaching.history_scripts.scenes import INTERACTIVE
 from core.terminal.workstation import user_log
 from core.terminal.workstation.home import home_of_user
 from tests.support.teaching.labs.saving_demos import enter, omissions, played, save, saved_in_this_process, wait
@@ -211,7 +211,7 @@ def test_names_and_variables_do_not_break_the_script(client, tmp_path):
 
 
 @pytest.mark.parametrize(
-    ("module", "limit", "value"), [(virtual, "WAIT_MAX", 8), (jobs, "SIZE_MAX", 600)], ids=["time", "size"]
+    ("module", "limit", "value"), [(virtual, "WAIT_MAX", 8), (demo_job, "SIZE_MAX", 600)], ids=["time", "size"]
 )
 def test_script_is_shortened_to_the_limits(monkeypatch, module, limit, value):
     monkeypatch.setattr(module, limit, value)

@@ -14,9 +14,10 @@ from core.models import Cluster
 from core.teaching.authoring.uploads import remove
 from core.teaching.drills.drill_lab import DrillLab
 from core.teaching.drills.saving import views
-from core.teaching.drills.saving.files import as_markdown, as_yaml
+from core.teaching.drills.saving.files import as_markdown
 from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.exercise_format.loading.registry import drill_catalog
+from core.teaching.history_scripts.yaml_text import as_yaml
 from core.teaching.parsing.text import displayed_text, html, misfits
 from core.teaching.parsing.variants import VARIABLE
 from tests.support.web.dashboard.hand import kubectl

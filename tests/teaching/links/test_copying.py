@@ -13,10 +13,10 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.instance.paths import ROOT
 from core.models import ChaosExperiment, Cluster, Exam, LabRun
 from core.teaching.exercise_format.loading.registry import lab_named
+from core.teaching.history_scripts.timeline import Step, with_waits
 from core.teaching.links.description import parse_description
 from core.teaching.links.fragments import cluster_fragment
 from core.teaching.links.setup import set_up
-from core.teaching.links.timeline import Step, with_waits
 from core.teaching.scripts.virtual_cluster import START, ScriptFailed, VirtualCluster
 from tests.support.soak import cases
 from tests.support.teaching.classroom.people import student_in

@@ -11,7 +11,7 @@ from core.lib.kube.objects import annotations_of
 from core.lib.kube.storage import BETA_CLASS
 from core.lib.kube.taints import OUT_OF_SERVICE
 from core.models import Cluster
-from core.teaching.links import history
+from core.teaching.history_scripts import history
 from core.teaching.links.trial import Copy
 from core.teaching.scripts.virtual_cluster import VirtualCluster
 from tests.support.teaching.links import cluster_after, copy_and_compare, link_of, opened

@@ -14,7 +14,7 @@ from core.simulator.engine.lifecycle.checkpoint import take
 from core.simulator.engine.lifecycle.shape import worker_names
 from core.teaching.classes.assigning import assignments
 from core.teaching.classes.student_work import runs
-from core.teaching.drills.saving.capture import capture
+from core.teaching.history_scripts.capture import capture
 from core.terminal.kits.attachment import current_kit, kit_configmaps
 from core.terminal.kits.storage import store
 from tests.support.terminal.kits.course import kit_of, with_kit

@@ -6,17 +6,14 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
 
-import yaml
-
 from core.lib.releases import CURRENT_RELEASE
-from core.teaching.drills.saving.capture import Capture
 from core.teaching.drills.script import SCRIPTS
 from core.teaching.exercise_format.loading.loader import CARD, LESSON
+from core.teaching.history_scripts.capture import Capture
+from core.teaching.history_scripts.yaml_text import SECOND_BRACE, as_yaml
 
 ABOUT_MAX = 140  # characters
-PLAIN = re.compile(r"(?![yYnN]$)[A-Za-z/][\w./ -]*")
 MARKUP = re.compile(r"[\\`*_\[\]<>&|~#{!]|^[-+=]|(?<=^\d)[.)]|(?<=\d)[.)](?= |$)")
-SECOND_BRACE = re.compile(r"(?<=\{)\{")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -38,25 +35,6 @@ class Draft:
     repairs: list[list[str]]
     debrief: str
     prevention: str
-
-
-class _Dumper(yaml.CSafeDumper):
-    """Writes every string on one line, and in double quotes unless all YAML parsers read it as a string anyway."""
-
-    def ignore_aliases(self, data: Any) -> bool:
-        return True
-
-    def represent_text(self, text: str) -> yaml.ScalarNode:
-        return self.represent_scalar("tag:yaml.org,2002:str", text, style=None if PLAIN.fullmatch(text) else '"')
-
-
-_Dumper.add_representer(str, _Dumper.represent_text)
-
-
-def as_yaml(value: Any) -> str:
-    """Return YAML in which no string looks like a drill's variable."""
-    text = yaml.dump(value, Dumper=_Dumper, sort_keys=False, allow_unicode=True, width=1 << 30)
-    return SECOND_BRACE.sub(r"\\x7b", text)
 
 
 def as_markdown(text: str) -> str:

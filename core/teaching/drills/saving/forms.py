@@ -7,10 +7,10 @@ from django import forms
 from core.lib.language import tr
 from core.teaching.drills.drill import DIFFICULTIES, DOMAINS
 from core.teaching.drills.goals import GOALS_MAX
-from core.teaching.drills.saving.capture import Capture
 from core.teaching.drills.saving.files import Draft
 from core.teaching.drills.saving.suggestions import exceptions, health_suggestions
 from core.teaching.drills.steps import OTHERS_MIN
+from core.teaching.history_scripts.capture import Capture
 from core.teaching.parsing.variants import VARIABLE
 from core.teaching.scripts.comparison import ABSENT
 

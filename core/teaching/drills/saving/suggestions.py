@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from core.lib.kube.objects import Obj
 from core.lib.language import tr
 from core.teaching.drills.guard_rails import POLICIES, WORKLOADS, reference
-from core.teaching.drills.saving.capture import Capture
+from core.teaching.history_scripts.capture import Capture
 
 NOT_HTTP = frozenset({22, 53, 443, 3306, 5432, 5672, 6379, 9092, 11211, 27017})
 REQUESTS_SELECTED = 6

@@ -19,7 +19,6 @@ from django.shortcuts import redirect, render
 from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_http_methods
 
-from core.analysis.readmodel.hidden_components import hidden_in
 from core.lib.language import tr, translate_noted
 from core.models import TAKEN_OVER, Cluster, Fault
 from core.simulator.jobs.protocol import JobStalled
@@ -28,13 +27,13 @@ from core.teaching.authoring.uploads import NOT_WRITTEN, BadPack, zipped
 from core.teaching.drills import jobs
 from core.teaching.drills.proofs import SEEDS, UNTOUCHED
 from core.teaching.drills.reading import WORKERS_MAX
-from core.teaching.drills.results import is_drill
-from core.teaching.drills.saving.capture import Capture, capture
 from core.teaching.drills.saving.files import Draft, drill_files, script_sections
 from core.teaching.drills.saving.forms import DrillForm
 from core.teaching.drills.script import SCRIPTS
 from core.teaching.exercise_format.loading.loader import LESSON, lab_name
 from core.teaching.exercise_format.loading.registry import folders, uploads_folder
+from core.teaching.history_scripts.capture import Capture, capture
+from core.teaching.history_scripts.jobs import hidden_fault_refusal
 from core.teaching.scripts.virtual_cluster import state_of
 from core.web.common.access.rights import Permission
 from core.web.common.access.visitor import visitor_of
@@ -66,12 +65,6 @@ def save(request: HttpRequest, name: str) -> HttpResponse:
         "signed": signing.dumps(asdict(found), salt=SALT, compress=True),
     }
     return render(request, "drills/save.html", context, status=HTTPStatus.BAD_REQUEST if form.errors else HTTPStatus.OK)
-
-
-def hidden_fault_refusal(cluster: Cluster) -> str:
-    """Return a message if saving the cluster would reveal the cause of an exercise."""
-    is_hidden = hidden_in(cluster.pk) or (hasattr(cluster, "run") and is_drill(cluster.run))
-    return tr("This cluster hides a fault of a lab or a drill, so you cannot save it.") if is_hidden else ""
 
 
 def _refusal(request: HttpRequest, cluster: Cluster, reason: str, status: HTTPStatus) -> HttpResponse:

@@ -8,9 +8,9 @@ from django.http import HttpResponse
 from core.models import Cluster, UserCommand
 from core.simulator.engine.lifecycle.checkpoint import take
 from core.simulator.jobs.protocol import send_result
-from core.teaching.demo_saving import jobs
 from core.teaching.demos.script import read_script
 from core.teaching.demos.virtual import VirtualDemo
+from core.teaching.history_scripts import demo_job
 
 
 def enter(world, shell, *lines):
@@ -34,7 +34,7 @@ def saved_in_this_process(world):
     wait(world, 5)
     (context := copy_context()).run(send_result.set, lambda scene: None)
     commands = list(UserCommand.objects.all())
-    return HttpResponse(context.run(jobs.run_job, take(world.cluster), [], commands, "en", set()))
+    return HttpResponse(context.run(demo_job.run_job, take(world.cluster), [], commands, "en", set()))
 
 
 def played(response, tmp_path):

@@ -10,12 +10,12 @@ from core.lib.kube.resources import CRDS
 from core.lib.kube.selectors import matches
 from core.lib.kube.wellknown import DELETION_COST, LAST_APPLIED
 from core.simulator.engine.injection.node_drain import DRAIN
-from core.teaching.drills.saving.capture import argument_of, quoted_json
-from core.teaching.links.endpoint_writes import endpoint_commands, is_managed_slice
-from core.teaching.links.history import History, Write
-from core.teaching.links.pod_names import PodNames
-from core.teaching.links.timeline import Step
-from core.teaching.links.user_objects import UserObjects, is_generated_secret, is_of_chaos_mesh, owners_of
+from core.teaching.history_scripts.capture import argument_of, quoted_json
+from core.teaching.history_scripts.endpoint_writes import endpoint_commands, is_managed_slice
+from core.teaching.history_scripts.history import History, Write
+from core.teaching.history_scripts.pod_names import PodNames
+from core.teaching.history_scripts.timeline import Step
+from core.teaching.history_scripts.user_objects import UserObjects, is_generated_secret, is_of_chaos_mesh, owners_of
 
 METADATA_FIELDS = ("name", "namespace", "labels", "annotations", "finalizers", "ownerReferences")
 OF_DEPENDENT = ("generateName", "labels", "ownerReferences")

@@ -6,7 +6,7 @@ from core.analysis.by_hand.model import Verb
 from core.lib.kube.objects import Obj, controller_of, key_of, labels_of
 from core.lib.kube.services import target_pod
 from core.lib.kube.wellknown import SERVICE_NAME
-from core.teaching.links.pod_names import PodNames
+from core.teaching.history_scripts.pod_names import PodNames
 
 
 def is_managed_slice(obj: Obj) -> bool:

@@ -7,10 +7,10 @@ from core.lib.kube.grouping import group_by
 from core.lib.kube.manifests import merge_patch
 from core.lib.kube.objects import Obj, clone
 from core.lib.kube.pods import node_of
-from core.teaching.links.endpoint_writes import is_managed_slice
-from core.teaching.links.history import History, Write
-from core.teaching.links.user_objects import UserObjects, owners_of, uid_of
-from core.teaching.links.writes import is_repeated, writable
+from core.teaching.history_scripts.endpoint_writes import is_managed_slice
+from core.teaching.history_scripts.history import History, Write
+from core.teaching.history_scripts.user_objects import UserObjects, owners_of, uid_of
+from core.teaching.history_scripts.writes import is_repeated, writable
 from core.teaching.scripts.virtual_cluster import VirtualCluster
 
 Versions = tuple[str, Obj | None, Obj]

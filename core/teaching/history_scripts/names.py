@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.objects import controller_of
 from core.lib.kube.pods import node_of, workload_of
-from core.teaching.demo_saving.draft import Scene
+from core.teaching.history_scripts.demo_text import Scene
 
 TOKEN = re.compile(r"\w[\w.-]*")
 SCHEDULED_TIME = re.compile(r"(?<=-)\d{8}-$")  # in the names of a CronJob's Pods

@@ -64,6 +64,7 @@ class Capture:
     has_node_aliases: bool = False
     options: dict[str, Any] = field(default_factory=dict)
     added_machines: list[str] = field(default_factory=list)
+    omitted: list[str] = field(default_factory=list)  # what the description lacks, as sentences
 
 
 class FaultCommand(NamedTuple):

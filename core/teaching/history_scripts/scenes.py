@@ -13,9 +13,9 @@ from core.models import Cluster, JournalEntry, UserCommand
 from core.simulator.engine.history.past import earliest
 from core.simulator.faults.verbs import CONTROLLER_VERBS
 from core.teaching.attribution.authors import INSTANT
-from core.teaching.demo_saving.draft import ASSIGNMENTS, Scene
-from core.teaching.demo_saving.names import replace_names
 from core.teaching.demos.commands import DEMO_WORDS
+from core.teaching.history_scripts.demo_text import ASSIGNMENTS, Scene
+from core.teaching.history_scripts.names import replace_names
 from core.teaching.parsing.here_documents import HERE_DOCUMENT
 from core.teaching.scripts.actions import PATH, PATH_MAX
 from core.terminal.workstation import user_log

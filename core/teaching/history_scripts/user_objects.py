@@ -10,9 +10,9 @@ from core.lib.kube.objects import Obj, annotations_of, clone, labels_of
 from core.lib.kube.pods import node_of
 from core.lib.kube.resources import LEASES
 from core.lib.kube.storage import BOUND_BY_CONTROLLER
-from core.teaching.drills.saving import capture
 from core.teaching.drills.setup import DERIVED
-from core.teaching.links.history import History
+from core.teaching.history_scripts import capture
+from core.teaching.history_scripts.history import History
 from core.teaching.scripts.virtual_cluster import VirtualCluster
 
 HELM_RELEASE = "helm.sh/release.v1"

@@ -9,9 +9,9 @@ from core.journal.fault_verbs import KILLED, UNDO
 from core.lib.impairments.impairment import owner_of
 from core.lib.kube.controlplane import kind_of
 from core.models import DROP, NO_PREVOTE, TAKEN_OVER, Fault
-from core.teaching.drills.saving.capture import STOPS_API, fault_commands
-from core.teaching.links.history import FaultEvent, History
-from core.teaching.links.timeline import Step
+from core.teaching.history_scripts.capture import STOPS_API, fault_commands
+from core.teaching.history_scripts.history import FaultEvent, History
+from core.teaching.history_scripts.timeline import Step
 from core.teaching.scripts.virtual_cluster import VirtualCluster
 
 POD = re.compile(r"(?<= pod/)([^/\s]+/[^/\s]+)")

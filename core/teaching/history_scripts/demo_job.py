@@ -15,26 +15,26 @@ from core.lib.confidential import Value, values_in_text
 from core.lib.confidential.passwords import passwords_in_object
 from core.lib.kube import unreadable
 from core.lib.kube.node_pools import NODE_POOLS
-from core.lib.kube.objects import Obj
 from core.lib.kube.resources import REGISTRY
-from core.lib.language import speaking, tr, translate_noted
+from core.lib.language import speaking, tr
 from core.models import Cluster, SavedCheckpoint, UserCommand
 from core.models.secret_attempts import record_attempt
 from core.simulator.engine.history.rewind import rewound
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint, put, take
 from core.simulator.jobs.protocol import JobFailed, send_result
 from core.simulator.jobs.runner import copy_name
-from core.teaching.demo_saving.corrections import correct, has_failed
-from core.teaching.demo_saving.differences import Changes, changes_of, unrepeated
-from core.teaching.demo_saving.draft import Scene, join_assignments, script_text
-from core.teaching.demo_saving.logged_values import logged_values
-from core.teaching.demo_saving.names import inline_variables
-from core.teaching.demo_saving.scenes import add_names_and_waits, steps_of
 from core.teaching.demos.script import Script, read_script
 from core.teaching.demos.virtual import SCENES_MAX, DemoFailed, VirtualDemo
-from core.teaching.drills.saving.capture import Capture, capture
+from core.teaching.history_scripts.capture import Capture, capture
+from core.teaching.history_scripts.corrections import correct, has_failed
+from core.teaching.history_scripts.demo_text import Scene, join_assignments, script_text
+from core.teaching.history_scripts.differences import Changes, changes_of, unrepeated
+from core.teaching.history_scripts.exercise_placeholders import with_placeholders
+from core.teaching.history_scripts.logged_values import logged_values
+from core.teaching.history_scripts.names import inline_variables
+from core.teaching.history_scripts.scenes import add_names_and_waits, steps_of
 from core.teaching.parsing.fields import BYTES_MAX, BadLab
-from core.teaching.placeholders import NO_CONTENT, NO_UNREADABLE, Placeholders
+from core.teaching.placeholders import Placeholders
 from core.teaching.scripts.virtual_cluster import VirtualCluster
 from core.terminal.workstation import user_log
 
@@ -83,7 +83,7 @@ def _script(cluster: Cluster, commands: list[UserCommand]) -> str:
         _shorten(scenes, -1)
     placeholders = _placeholders(cluster, start, commands)
     hide = placeholders.text
-    start.objects, lost = _with_placeholders(start.objects, placeholders)
+    start.objects, lost = with_placeholders(start.objects, placeholders)
     for scene in scenes:
         scene.command, *scene.before = map(hide, [scene.command, *scene.before])
     variables = add_names_and_waits(cluster, steps)  # only now, because a name can be part of a Secret value
@@ -106,19 +106,6 @@ def _placeholders(cluster: Cluster, start: Capture, commands: list[UserCommand])
     values = [*known.values, *logged_values(commands), *unreadable.chain_each(passwords_in_object, written)]
     values += values_in_text("\n---\n".join(start.setup))
     return Placeholders(PLACEHOLDER, start.objects, values, known.public)
-
-
-def _with_placeholders(objects: list[Obj], placeholders: Placeholders) -> tuple[list[Obj], list[str]]:
-    """Return the objects with placeholders, and the notes on what they lack."""
-    shown, notes = list[Obj](), list[str]()
-    for obj in objects:
-        name = unreadable.name_of(obj)
-        if replaced := placeholders.object(obj):
-            shown.append(replaced)
-            notes += (translate_noted(NO_CONTENT.format(key=key, name=name)) for key in placeholders.lost_keys(obj))
-        else:
-            notes.append(translate_noted(NO_UNREADABLE.format(name=name)))
-    return shown, notes
 
 
 def _shorten(scenes: list[Scene], end: int) -> None:

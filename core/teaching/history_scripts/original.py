@@ -12,7 +12,7 @@ from core.simulator.engine.history.credentials import without_credentials
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint, with_recent_events
 from core.simulator.engine.lifecycle.servers import server_of
 from core.simulator.jobs.runner import state_of
-from core.teaching.links.history import Earlier, History, read_history
+from core.teaching.history_scripts.history import Earlier, History, read_history
 from core.teaching.scripts.cluster_driver import ClusterDriver
 from core.teaching.scripts.virtual_cluster import VirtualCluster
 

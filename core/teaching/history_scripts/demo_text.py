@@ -9,7 +9,7 @@ import yaml
 from core.lib.kube.cluster_options import OPTION_FLAGS
 from core.lib.language import tr
 from core.lib.releases import CURRENT_RELEASE
-from core.teaching.drills.saving.capture import Capture
+from core.teaching.history_scripts.capture import Capture
 
 ASSIGNMENTS = re.compile(
     r"""(?:(?:export |alias )?\w+=(?:\$\((?:[^()]|\([^()]*\))*\)|"[^"]*"|'[^']*'|[^\s;&|])*+[; ]*)*+"""

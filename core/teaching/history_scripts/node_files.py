@@ -13,7 +13,7 @@ from core.linux.kernel.encoding import to_text
 from core.linux.kernel.inodes import FILE
 from core.models import Component
 from core.simulator.engine.nodes.disks import load_disk
-from core.teaching.links.timeline import Step
+from core.teaching.history_scripts.timeline import Step
 from core.teaching.scripts.virtual_cluster import VirtualCluster
 
 EFFECT_SECONDS = 2  # an edit comes this much earlier, so that it stops its component before a `kill` could
