@@ -54,7 +54,8 @@ function foldCard(card, edges, step) {
   const keepsMarks = step < (card.is_subject || card.tone === 'bad' ? FOLD.subjectMarks : FOLD.rows);
   const isKept = (/** @type {Row['mark']} */ mark) => mark && (keepsMarks || mark.tone);
   const marks = card.marks?.filter(isKept);
-  const matters = (/** @type {Row} */ row) => row.tone || linked.has(row.id) || isKept(row.mark);
+  const hasFocus = (/** @type {Row} */ row) => row.id === card.focusedRow;
+  const matters = (/** @type {Row} */ row) => row.tone || linked.has(row.id) || isKept(row.mark) || hasFocus(row);
   const kept = card.rows.filter((row) => row.is_heading || matters(row));
   const rows = kept.filter((row, index) => matters(row) || (kept[index + 1] && !kept[index + 1].is_heading));
   const status = step >= FOLD.statuses && !card.tone ? '' : card.status;

@@ -11,7 +11,8 @@
  *   icon?: string, workload?: string, suffix?: string, pods?: Replica[], marks?: Mark[], incident?: string,
  *   notice?: import('../incidents/report.js').Notice,
  *   badges?: Badge[], slots?: Slots | null, is_affected?: boolean, size?: Size, note?: string, lines?: string[],
- *   short_names?: string[], podNames?: string[], request?: string, figures?: string[], is_subject?: boolean, widthMin?: number, isFolded?: boolean, isEdited?: boolean, below?: Card}} Card
+ *   short_names?: string[], podNames?: string[], request?: string, figures?: string[], is_subject?: boolean, widthMin?: number, isFolded?: boolean, isEdited?: boolean,
+ *   focusedRow?: string, below?: Card}} Card
  * @typedef {{kind: string, title: string, subject: string, tone: string, node_ports: number[]}} Badge
  * @typedef {{source: string, target: string, source_row: string, target_row: string, state: string, label: string,
  *   message: string, rate?: number | null, subject?: string, failed?: number}} Edge

@@ -220,10 +220,14 @@ export class ApplicationView {
     const content = withTunnels(named, this.tunnels);
     const isPrediction = 'prediction' in document.body.dataset;
     const disclosed = isPrediction ? content.cards.map(withoutMarks) : content.cards;
+    const focused = this.svg.querySelector(':focus');
+    const focusedCard = focused?.closest('[data-card]')?.getAttribute('data-card');
+    const focusedRow = focused?.getAttribute('data-row') ?? undefined;
     const cards = disclosed.map((card) => ({
       ...(presented.hidesFields ? card : withNotice(withIncident(card, isPrediction))),
       is_open: this.opened.has(card.id),
       isEdited: this.rowsAtCursor(card).length > 0,
+      focusedRow: card.id === focusedCard ? focusedRow : undefined,
     }));
     const before = this.layout;
     const choices = this.content.cards.map((card) => [card.is_open, card.is_subject]);
