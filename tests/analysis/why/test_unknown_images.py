@@ -48,7 +48,8 @@ def test_a_service_reaches_it_unless_it_contradicts_a_declared_port(world):
     assert "Connection refused" in kubectl(world, "exec client -- wget -qO- declared")
     assert why(world, "service/default/open") == ""
     text = why(world, "service/default/declared")
-    assert "does not open or close a port. [fails] The Service declared has targetPort 3000, but its Pods" in text
+    assert "does not open or close a port. [fails] The Service declared has targetPort 3000, but" in text
+    assert text.endswith("the stand-in in its Pods is assumed to listen on 8080.")
     assert "a stand-in runs in its place" in why(world, "pod/default/open")
     cards = [compact.pod(world.get("pods", "default", name)) for name in ("open", "client")]
     assert [card.get("stand_in") for card in cards] == [True, None]

@@ -34,7 +34,10 @@ def serve(api, *pieces):
 def test_a_pod_and_a_service_serve_their_page(api):
     for path in (f"{PODS}/web", f"{PODS}/http:web:80", f"{SERVICES}/web:http", f"{SERVICES}/web:8080"):
         reply = api.get(f"{path}/proxy/?limit=x", accept="text/html")
-        assert (reply.code, reply.header("content-type"), b"Welcome to nginx" in reply.body) == (200, "text/html", True)
+        assert (reply.code, reply.header("content-type")) == (200, "text/html; charset=utf-8")
+        assert b"Welcome to nginx" in reply.body
+    plain = api.get(f"{PODS}/web/proxy/", accept="*/*")  # only a browser gets the simulated page
+    assert (plain.code, plain.header("content-type"), b"Welcome to nginx" in plain.body) == (200, "text/html", True)
     assert api.get(f"{PODS}/web/proxy/missing").code == 404
     head = api.request("HEAD", f"{PODS}/web/proxy/")
     assert (head.code, head.body) == (200, b"")

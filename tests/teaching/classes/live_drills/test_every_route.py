@@ -26,7 +26,8 @@ LAB_ACTIONS = ("hint", "check", "answer", "abandon", "debrief", "over")
 IMPORT = "/api/clusters/{name}/file"  # its POST creates another cluster
 OUTSIDERS = ("other team", "unrelated instructor", "user", "stranger")
 TERMINALS = {"terminal", "workstation", "shell"}
-TEAM_WRITES = {"do-deed", "do-apply", "do-save", "cluster-check", "do-lab:hint", "do-lab:check"}
+BROWSER_PANE = {"browser", "browser-load", "browser-frame"}
+TEAM_WRITES = {"do-deed", "do-apply", "do-save", "cluster-check", "do-lab:hint", "do-lab:check", *BROWSER_PANE}
 
 
 @pytest.fixture

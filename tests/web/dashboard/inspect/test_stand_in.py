@@ -53,7 +53,8 @@ def test_one_click_runs_a_local_image_that_needs_its_database(world):
     assert "the namespace default has no Service dbb" in why(world)
     assert causes(world) == ["update Deployment api"]
     play(world, "set env deploy/api DB_HOST=db", 120, "scale deploy/db --replicas=0", 60)
-    assert "Deployment db is scaled to 0 replicas.\n  2. api depends on db" in why(world)
+    assert "That it needs db:5432 for each request is an assumption, based on DB_HOST." in why(world)
+    assert "2. Deployment db is scaled to 0 replicas.\n  3. api depends on db" in why(world)
     play(world, "scale deploy/db --replicas=1", 120)
     post(world, calls="tcp://db:5433")
     world.run(60)
