@@ -12,6 +12,7 @@ urlpatterns = [
     path("", include("core.web.dashboard.urls")),
     path("", include("core.web.reports.urls")),
     path("", include("core.teaching.urls")),
+    path("", include("core.teaching.material.urls")),
     path("", include("core.teaching.classes.urls")),
     path("", include("core.teaching.campus.urls")),
 ]

@@ -11,7 +11,7 @@ from django.db.models import F, Max, Value
 from django.db.models.functions import Concat
 
 from core.linux.kernel.inodes import DIRECTORY
-from core.models import ArchivedRun, Exam, Home, HomeFile, ResilienceRun
+from core.models import ArchivedRun, Exam, ExerciseDraft, Home, HomeFile, ResilienceRun
 from core.models.grades import Review
 from core.models.turns import turn
 from core.simulator.engine.clock import WallClock
@@ -20,7 +20,7 @@ FOLDER = "/without-login"
 
 
 def adopt_local_work() -> None:
-    """Move the terminal's files, the progress, the practice exams and the resilience runs to the oldest instructor."""
+    """Move the terminal's files, progress, practice exams, drafts and resilience runs to the oldest instructor."""
     user = User.objects.filter(is_staff=True, is_active=True).order_by("pk").first()
     if user is None:
         return
@@ -29,6 +29,7 @@ def adopt_local_work() -> None:
         ArchivedRun.objects.filter(owner=None, student=None).update(owner=user)
         Review.objects.filter(owner=None, enrollment=None).update(owner=user)
         Exam.objects.filter(owner=None, student=None).update(owner=user)
+        ExerciseDraft.objects.filter(owner=None).update(owner=user)
         reports = ResilienceRun.objects.filter(cluster=None)
         last = reports.filter(owner=user).aggregate(last=Max("number", default=0))["last"]
         reports.filter(owner=None).update(owner=user, number=F("number") + last)

@@ -33,7 +33,7 @@ RELEASES = (
     Release("0.4.0", "4cfee4b9", "2027-01-01", migration=68, cluster_file=4, backup=1, report=1),
     Release("0.5.0", "209844bf", "2027-01-04", migration=74, cluster_file=4, backup=1, report=1),
     Release("0.6.0", "7cd8a73a", "2027-01-05", migration=81, cluster_file=4, backup=1, report=1),
-    Release("0.7.0", "", "", migration=108, cluster_file=5, backup=1, report=1),
+    Release("0.7.0", "", "", migration=109, cluster_file=5, backup=1, report=1),
 )
 NUMBERS = tuple(each.name for each in RELEASES if NUMBER.fullmatch(each.name))
 COMMITS = {each.name: each.commit for each in RELEASES if each.commit}

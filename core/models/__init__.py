@@ -20,6 +20,7 @@
 - `LiveDrill`, `Team` and `TeamMember` are a drill that a class handles in teams.
 - `WatchedCommand` is a command that a student's teammates and the staff can read. `Projection` shows them to the room.
 - `AttemptedValue` is a value that a user has tried to write to a Secret.
+- `ExerciseDraft` is a lab, drill or demo that an instructor writes in the browser.
 - `UpgradeStep` is a conversion of stored data that a migration has requested.
 - `FormerVersion` has the hashes of a converted exercise. `ExerciseProof` has the steps that fail since an upgrade.
 - `ServerLoad` and `WaitingStudent` record that the instance is over capacity, and who waits for a cluster.
@@ -40,6 +41,7 @@ from core.models.checkpoints import SavedCheckpoint
 from core.models.classroom import Assignment, AssignmentWork, Course, Enrollment, OtherCluster, Week
 from core.models.cluster import Cluster, RoleState
 from core.models.commands import StudentCommand, UserCommand
+from core.models.drafts import ExerciseDraft
 from core.models.drills import DrillEvent, Exam, ExamTask
 from core.models.etcd import ClusterObject, EtcdMember, Revision
 from core.models.failures import Failure
@@ -130,6 +132,7 @@ __all__ = [
     "EtcdMember",
     "Exam",
     "ExamTask",
+    "ExerciseDraft",
     "ExerciseProof",
     "ExperimentRun",
     "Failure",

@@ -6,7 +6,7 @@ from django.core.management import call_command
 
 from core.linux.kernel.inodes import FILE, Inode
 from core.management.commands.up import prepare_database
-from core.models import ArchivedRun, Exam, ResilienceRun
+from core.models import ArchivedRun, Exam, ExerciseDraft, ResilienceRun
 from core.terminal.workstation.home import HomeDirectory, home_of_user
 from core.web.dashboard.socket_guard import admitted
 from tests.support.world import World
@@ -59,12 +59,13 @@ def test_the_first_instructor_gets_the_work_that_was_done_without_a_login():
     write(None, "/notes.txt", "mine")
     ArchivedRun.objects.create(lab="why-three")
     Exam.objects.create(name="cka", seed=1, started=0, deadline=1)
+    ExerciseDraft.objects.create(kind="lab", name="mine")
     ResilienceRun.objects.create(requester="local", number=1, started=0, report={})
     for command, name in (("member", "ada"), ("instructor", "grace"), ("instructor", "colleague")):
         call_command(command, name)
     grace = User.objects.get(username="grace")
     assert files_of(grace) == {"/notes.txt": "mine"}
-    assert {model.objects.get().owner for model in (ArchivedRun, Exam, ResilienceRun)} == {grace}
+    assert {model.objects.get().owner for model in (ArchivedRun, Exam, ExerciseDraft, ResilienceRun)} == {grace}
 
 
 def test_a_start_gives_an_existing_instructor_that_work_and_keeps_the_password(own_database):

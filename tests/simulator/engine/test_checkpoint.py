@@ -14,6 +14,7 @@ from core.models import (
     Cluster,
     ClusterObject,
     DemoRun,
+    ExerciseDraft,
     Failure,
     FrozenSubmission,
     LabRun,
@@ -59,6 +60,7 @@ COPIES_GET_THEIR_OWN = (
     AuditBatch,
     ResilienceRun,
     WebhookCall,
+    ExerciseDraft,
 )
 
 

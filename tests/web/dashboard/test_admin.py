@@ -36,6 +36,7 @@ from core.models import (
     EtcdMember,
     Exam,
     ExamTask,
+    ExerciseDraft,
     ExerciseProof,
     ExperimentRun,
     Failure,
@@ -213,6 +214,7 @@ def test_every_model_is_there_but_those_of_private_files_and_votes() -> None:
         - {Projection, Review, TeamMember, TotalChange, WatchedCommand}  # personal data without a page
         - {AttemptedValue}  # only the filter reads them
         - {ExerciseProof, FormerVersion}  # only an upgrade adds rows
+        - {ExerciseDraft}  # private to its owner
         - {UpgradeStep}  # a running instance has none
         - {OtherCluster}  # a join table
         - {ArchivedRun, FrozenSubmission, GradeChange, Week}  # the pages of a class show them, and nobody may edit them
