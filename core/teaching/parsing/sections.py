@@ -33,10 +33,16 @@ class StepLines(NamedTuple):
 def split_card(text: str) -> tuple[str, str, int]:
     """Return the fields of `lab.yaml`, the manifest after them, and the number of the manifest's first line."""
     lines = text.split("\n")
+    start, end = card_lines(lines)
+    return "\n" * start + "\n".join(lines[start:end]), "\n".join(lines[end + 1 :]), end + 2
+
+
+def card_lines(lines: Sequence[str]) -> tuple[int, int]:
+    """Return the indexes of the first line of the fields in `lab.yaml`, and of the line after them."""
     content = (index for index, line in enumerate(lines) if not (EMPTY.match(line) or SEPARATOR.match(line)))
     start = next(content, len(lines))
     end = next((index for index in range(start, len(lines)) if SEPARATOR.match(lines[index])), len(lines))
-    return "\n" * start + "\n".join(lines[start:end]), "\n".join(lines[end + 1 :]), end + 2
+    return start, end
 
 
 def split_lesson(place: str, lines: Sequence[str], kinds: Collection[str]) -> list[StepLines]:

@@ -55,9 +55,11 @@ class Text(NamedTuple):
     def translated(self, known: Mapping[str, str]) -> str:
         """With those of its messages that are `known`."""
         if self.is_program:
-            return COMMENT.sub(lambda found: found[1] + _line(known.get(_line(found[2]), found[2])), self.words)
+            return COMMENT.sub(
+                lambda found: found[1] + message_key(known.get(message_key(found[2]), found[2])), self.words
+            )
         pieces = paragraphs(self.words)
-        return "\n".join(known.get(_line(piece), piece) if is_prose else piece for piece, is_prose in pieces)
+        return "\n".join(known.get(message_key(piece), piece) if is_prose else piece for piece, is_prose in pieces)
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,7 +99,7 @@ def read_translations(folder: Path, texts: Sequence[Text], fill: Callable[[str],
     for code, name in FILES.items():
         if not find_file(folder, name).exists():
             continue
-        wanted, known = {_line(message) for text in texts for message in text.messages()}, {}
+        wanted, known = {message_key(message) for text in texts for message in text.messages()}, {}
         try:
             entries = _catalogue(folder / name).translated_entries()
         except BadLab as error:
@@ -105,11 +107,11 @@ def read_translations(folder: Path, texts: Sequence[Text], fill: Callable[[str],
             continue
         for entry in entries:
             entry.msgid, entry.msgstr = fill(entry.msgid), fill(entry.msgstr)
-        for entry in (entry for entry in entries if entry.msgstr.strip() and _line(entry.msgid) in wanted):
-            if fault := next(_faults(_line(entry.msgid), entry.msgstr), ""):
+        for entry in (entry for entry in entries if entry.msgstr.strip() and message_key(entry.msgid) in wanted):
+            if fault := next(_faults(message_key(entry.msgid), entry.msgstr), ""):
                 found.problems.append(BadLab(name, entry.linenum or 1, fault))
             else:
-                known[_line(entry.msgid)] = entry.msgstr.strip()
+                known[message_key(entry.msgid)] = entry.msgstr.strip()
         found.texts[code] = {text.words: text.translated(known) for text in texts}
         found.lacking[code] = len(wanted) - len(known)
     return found
@@ -122,12 +124,12 @@ def updated(folder: Path, code: str, texts: Iterable[Text]) -> polib.POFile:
     old, new = _catalogue(path) if path.exists() else polib.POFile(), polib.POFile(wrapwidth=0)
     new.header = old.header
     new.metadata = old.metadata | {"Language": code, "Content-Type": "text/plain; charset=UTF-8"}
-    left, seen = {_line(entry.msgid): entry for entry in old}, set()
+    left, seen = {message_key(entry.msgid): entry for entry in old}, set()
     for where, message in ((text.where, message) for text in texts for message in text.messages()):
-        if _line(message) not in seen:
-            seen.add(_line(message))
-            entry = left.pop(_line(message), polib.POEntry())
-            entry.msgid, entry.comment, entry.obsolete = message, _line(where), False
+        if message_key(message) not in seen:
+            seen.add(message_key(message))
+            entry = left.pop(message_key(message), polib.POEntry())
+            entry.msgid, entry.comment, entry.obsolete = message, message_key(where), False
             new.append(entry)
     reused = set(map(id, new))
     for entry in old:
@@ -152,13 +154,13 @@ def _faults(text: str, translation: str) -> Iterator[str]:
     if len(translation) > TIMES * len(text) + SPARE:
         yield TOO_LONG
     for what, pattern in ALIKE.items():
-        if odd := set(pattern.findall(text)) ^ set(pattern.findall(_line(translation))):
+        if odd := set(pattern.findall(text)) ^ set(pattern.findall(message_key(translation))):
             yield UNLIKE.format(what=what, which=", ".join(map(repr, sorted(odd))))
     if "<" in translation or "[" in translation:
         own = {problem for _, problem in misfits(text)}  # a choice is no Markdown, and may well say <none>
         yield from (problem for _, problem in misfits(translation) if problem not in own)
 
 
-def _line(text: str) -> str:
+def message_key(text: str) -> str:
     """By this a message is known, wherever its lines end and however its accents are composed."""
     return unicodedata.normalize("NFC", " ".join(text.split()))
