@@ -171,15 +171,20 @@ def read_script(path: Path) -> Script:
     return parse_script(path, normalized(text_of(path)))
 
 
-def parse_script(path: Path, text: str) -> Script:
-    """Parse the text of a file. Raises BadLab."""
+def paragraphs_of(text: str) -> list[list[Exchange]]:
+    """Split a script at its empty lines, except for those of a command's input or output."""
     exchanges = parse(with_marked_input(text))
     blank = [not each.command and each.expected == [""] for each in exchanges]
-    paragraphs = [
+    return [
         [each for each, _ in found]
         for is_blank, found in groupby(zip(exchanges, blank, strict=True), key=lambda pair: pair[1])
         if not is_blank
     ]
+
+
+def parse_script(path: Path, text: str) -> Script:
+    """Parse the text of a file. Raises BadLab."""
+    paragraphs = paragraphs_of(text)
     if not paragraphs or any(each.command for each in paragraphs[0]) or len(paragraphs[0]) < 2:
         raise BadLab(path.name, 1, NO_HEAD)
     head, *rest = paragraphs

@@ -66,13 +66,16 @@ def script_text(start: Capture, scenes: list[Scene], notes: list[str]) -> str:
     comments = "".join(
         f"# {tr('Not included: {what}', what=' '.join(note.split()))}\n" for note in dict.fromkeys(notes)
     )
+    head = f"# {tr('My demo')}\n# {tr('Saved from the commands and faults of a cluster.')}\n"
+    return "\n".join([head, cluster_paragraph(start, comments), *_scenes(scenes)])
+
+
+def cluster_paragraph(start: Capture, comments: str = "") -> str:
+    """Return the `cluster` command, whose input is the comments and the manifest."""
     shape = f"--members {start.members} --workers {start.workers} --profile {start.profile} --layout {start.layout}"
     shape += "".join(f" {OPTION_FLAGS[name]} {value}".lower() for name, value in start.options.items())
     manifest = yaml.safe_dump_all(start.objects, sort_keys=False)
-    head = f"# {tr('My demo')}\n# {tr('Saved from the commands and faults of a cluster.')}\n"
-    return "\n".join(
-        [head, _lines(f"cluster {shape} --release {CURRENT_RELEASE}\n{comments}{manifest}"), *_scenes(scenes)]
-    )
+    return _lines(f"cluster {shape} --release {CURRENT_RELEASE}\n{comments}{manifest}")
 
 
 def _scenes(scenes: list[Scene]) -> Iterator[str]:

@@ -28,3 +28,13 @@ def built_in(name):
 def loaded(folder):
     with written("sample", folder.files) as path:
         return read_lab(path)
+
+
+def saved_unchanged(folder):
+    for name, value in folder.card.items():
+        folder = folder.with_card_field(name, value)
+    for part in folder.parts:
+        folder = folder.with_text(part.key, part.text).with_script(part.key, part.script).moved(part.key, 0)
+        for name, value in part.fields.items():
+            folder = folder.with_field(part.key, name, value)
+    return folder

@@ -8,6 +8,8 @@ loader would reject it, because a draft is often incomplete.
     folder.py         what all kinds have in common
     lesson.py         the card and the steps of a lab or a drill
     lab.py            keeps a lab's solution, set-up and references consistent with its steps
+    demo.py           the title, the scenes and the views of a demo
+    scene_blocks.py   a demo script, split into scenes
     step_blocks.py    `lesson.md`, split into steps
     solution.py       `solution.txt`, split into steps
     yaml_fields.py    changing one field of a YAML mapping

@@ -5,16 +5,14 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from functools import cached_property
 from types import MappingProxyType
-from typing import TYPE_CHECKING, Any, ClassVar, Self
+from typing import Any, ClassVar, Self
 
 from core.lib.language import tr
+from core.teaching.history_scripts.capture import Capture
 from core.teaching.material.folders.text_files import decoded, encoded
 from core.teaching.material.folders.translated import is_translated, translated_messages
 from core.teaching.parsing.fields import BYTES_MAX
 from core.teaching.parsing.translations import FILES, Text
-
-if TYPE_CHECKING:
-    from core.teaching.history_scripts.capture import Capture
 
 type Files = Mapping[str, bytes]
 
@@ -102,6 +100,10 @@ class ExerciseFolder(ABC):
     def _translatable(self, fields: Mapping[str, Any]) -> Iterable[Text]:
         """Return the texts to translate among the fields of the card or of a part."""
 
+    def _text_of(self, part: Part) -> Text:
+        """Return the text of a part as its translator sees it."""
+        return Text(part.key, part.text)
+
     @property
     def title(self) -> str:
         """The title of the exercise, or an empty string."""
@@ -122,7 +124,7 @@ class ExerciseFolder(ABC):
     def outdated_translations(self) -> frozenset[str]:
         """The keys of the parts, and CARD_KEY, with a text that one of the folder's translations lacks."""
         catalogs = [translated_messages(text) for text in map(self.file_text, FILES.values())]
-        texts = {part.key: [Text("", part.text), *self._translatable(part.fields)] for part in self.parts}
+        texts = {part.key: [self._text_of(part), *self._translatable(part.fields)] for part in self.parts}
         texts[CARD_KEY] = list(self._translatable(self.card))
         return frozenset(
             key
@@ -142,8 +144,10 @@ class ExerciseFolder(ABC):
         original = self.files.get(self._stored_name(name), b"")
         data = encoded(text, original)
         if len(data) > max(BYTES_MAX, len(original)):
-            message = tr("This change would make {file} larger than {size} KiB. Shorten it.")
-            raise CannotEdit(message.format(file=name, size=BYTES_MAX // 1024))
+            size = BYTES_MAX // 1024
+            raise CannotEdit(
+                tr("This change would make {file} larger than {size} KiB. Shorten it.", file=name, size=size)
+            )
         return type(self)({**self.files, self._stored_name(name): data})
 
     def _stored_name(self, name: str) -> str:

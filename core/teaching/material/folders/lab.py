@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from functools import cached_property
 from itertools import accumulate
-from typing import TYPE_CHECKING, Any, Self
+from typing import Any, Self
 from unicodedata import normalize
 
 from core.lib.language import tr
@@ -13,15 +13,13 @@ from core.lib.releases import CURRENT_RELEASE
 from core.teaching.authoring.solutions.proofs import SOLUTION
 from core.teaching.exercise_format.answer_types import key_of
 from core.teaching.exercise_format.loading.loader import CARD, LESSON
+from core.teaching.history_scripts.capture import Capture
 from core.teaching.material.folders.folder import CannotEdit, Files
 from core.teaching.material.folders.lesson import LessonFolder, card_text, key_at_line, unused_name
 from core.teaching.material.folders.solution import Section, Solution, new_solution, read_sections, without_output
 from core.teaching.material.folders.step_blocks import StepBlock
 from core.teaching.material.folders.text_files import terminated
 from core.teaching.material.folders.yaml_fields import is_same
-
-if TYPE_CHECKING:
-    from core.teaching.history_scripts.capture import Capture
 
 MINUTES = 15  # of a new lab
 ANSWER = re.compile(r"(?m)^> answer(?: (.*))?$")

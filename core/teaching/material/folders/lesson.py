@@ -79,7 +79,7 @@ class LessonFolder(ExerciseFolder):
         if self._preamble().strip():
             raise CannotEdit(tr("The editor cannot find the steps in lesson.md. Download the folder and correct it."))
         if len(self.blocks) >= STEPS_MAX:
-            raise CannotEdit(tr("A lab can have at most {count} steps.").format(count=STEPS_MAX))
+            raise CannotEdit(tr("A lab can have at most {count} steps.", count=STEPS_MAX))
         index = len(self.blocks) if after is None else self.index_of(after) + 1
         folder = self._arranged([*self.blocks[:index], self._new_step(part_kind), *self.blocks[index:]])
         return folder, folder.keys[index]

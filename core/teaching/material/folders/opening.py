@@ -1,10 +1,17 @@
 """Selects the class that edits each kind of exercise."""
 
 from core.teaching.history_scripts.capture import Capture
+from core.teaching.material.folders.demo import DemoFolder
 from core.teaching.material.folders.folder import ExerciseFolder, Files
 from core.teaching.material.folders.lab import LabFolder
 
-FOLDERS: dict[str, type[ExerciseFolder]] = {each.kind: each for each in (LabFolder,)}
+FOLDERS: dict[str, type[ExerciseFolder]] = {
+    each.kind: each
+    for each in (
+        LabFolder,
+        DemoFolder,
+    )
+}
 
 
 def open_folder(kind: str, files: Files) -> ExerciseFolder:

@@ -11,7 +11,7 @@ from core.teaching.material.folders.folder import CannotEdit
 from core.teaching.material.folders.opening import open_folder
 from core.teaching.material.folders.yaml_fields import is_same, values_of, with_value
 from core.teaching.scripts.script import read_script
-from tests.support.teaching.folders import AWKWARD_TEXTS, CATALOG, built_in, files_in, loaded
+from tests.support.teaching.folders import AWKWARD_TEXTS, CATALOG, built_in, files_in, loaded, saved_unchanged
 
 LABS = sorted(path.parent for each in ("labs", "game_days") for path in CATALOG.glob(f"{each}/*/lab.yaml"))
 FIELDS = """\
@@ -32,16 +32,6 @@ wants:
   # sixth
 last: 1
 """
-
-
-def saved_unchanged(folder):
-    for name, value in folder.card.items():
-        folder = folder.with_card_field(name, value)
-    for part in folder.parts:
-        folder = folder.with_text(part.key, part.text).with_script(part.key, part.script).moved(part.key, 0)
-        for name, value in part.fields.items():
-            folder = folder.with_field(part.key, name, value)
-    return folder
 
 
 @pytest.mark.parametrize("path", LABS, ids=lambda path: path.name)
