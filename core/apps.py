@@ -30,6 +30,7 @@ class CoreConfig(AppConfig):
         pre_save.connect(_revoke_on_leaving, sender="core.TeamMember")
         pre_delete.connect(_revoke_on_leaving, sender="core.TeamMember")
         post_delete.connect(_delete_outputs, sender="core.Enrollment")
+        pre_delete.connect(_delete_draft_clusters, sender="core.ExerciseDraft")
         pre_migrate.connect(_record_in_transaction, sender=self)
         connect_signals()
         keys.use(settings.KEYS)
@@ -59,6 +60,12 @@ def _delete_outputs(instance: Model, **arguments: object) -> None:
     from core.terminal.workstation.watched_output import delete_outputs
 
     transaction.on_commit(partial(delete_outputs, instance.pk))
+
+
+def _delete_draft_clusters(instance: Any, **arguments: object) -> None:
+    from core.teaching.material.draft_clusters import delete_clusters
+
+    transaction.on_commit(partial(delete_clusters, [instance.cluster_id, instance.trial_cluster_id]))
 
 
 def _find_kit(digest: str) -> KitFiles | None:

@@ -7,9 +7,9 @@ from typing import NamedTuple
 from core.lib.language import noted
 from core.linux.kernel.encoding import to_bytes
 from core.linux.kernel.inodes import DIRECTORY, Inode, Tree
-from core.models import LabRun
+from core.models import Cluster, LabRun
 from core.terminal.workstation.backups import exceeds_quota, free_directory
-from core.terminal.workstation.home import kubeconfig_path
+from core.terminal.workstation.home import HomeDirectory, kubeconfig_path
 from core.terminal.workstation.task_files import learner_home
 
 FULL = noted("Your home directory is full. Delete some files, and try again.")
@@ -33,8 +33,13 @@ def supply_files(run: LabRun, files: Tree, earlier: Mapping[str, str]) -> Suppli
     """
     if (home := learner_home(run, creates=bool(files))) is None:
         return SuppliedFiles({}, [])
+    return supply_to(home, run.cluster, files, earlier)
+
+
+def supply_to(home: HomeDirectory, cluster: Cluster, files: Tree, earlier: Mapping[str, str]) -> SuppliedFiles:
+    """Like `supply_files`, for a cluster that needs no lab run."""
     own = home.files()
-    paths = {*files, *earlier, kubeconfig_path(run.cluster)}
+    paths = {*files, *earlier, kubeconfig_path(cluster)}
     changed = {path for path in paths if _digest(own.get(path)) != _digest(files.get(path))}
     directory = free_directory(own)
     backups = []

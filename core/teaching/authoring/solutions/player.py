@@ -72,13 +72,18 @@ def play_setup(cluster: VirtualCluster, setup: Setup, *, is_first: bool) -> None
 def create_cluster(lab: Lab, name: str = "", seed: int = SEED) -> VirtualCluster:
     """Return the lab's cluster, with its objects running. Raises ScriptFailed."""
     cluster = VirtualCluster.create(lab.beginning, seed, START, name)
+    create_objects(cluster, lab)
+    return cluster
+
+
+def create_objects(cluster: VirtualCluster, lab: Lab) -> None:
+    """Give a new cluster the lab's objects, and let them start. Raises ScriptFailed."""
     cluster.run(NODES_READY)
     for request in requests_for(lab.beginning.objects):
         if errors := cluster.send([request]):
             raise ScriptFailed(f"lab.yaml:1: the API server rejected an object: {errors[0].message}")
     cluster.run(READING)
     Cluster.objects.filter(pk=cluster.cluster.pk).update(watched_until=FOREVER)
-    return cluster
 
 
 class Player(ActionContext):
