@@ -377,7 +377,7 @@ def _has_missed_objective(session: LabSession, state: StepState) -> bool:
 def _shows_setup(session: LabSession, record: Record) -> bool:
     """The commands that break something would solve the step's puzzle."""
     step = session.step
-    if step.setup is None or step.setup.is_hidden or record.setup is None:
+    if step.setup is None or step.setup.is_hidden or step.setup.is_implicit or record.setup is None:
         return False
     return not step.hides_cause or record.passed is not None
 

@@ -31,6 +31,7 @@ from core.teaching.exercise_format.loading.lab_only_fields import (
     misplaced_roles,
 )
 from core.teaching.exercise_format.loading.lesson import LESSON, STEPS_MAX, LessonReader
+from core.teaching.exercise_format.loading.opening import opened_on_application
 from core.teaching.exercise_format.loading.releases import read_release, without_release
 from core.teaching.exercise_format.loading.translatable import texts_of
 from core.teaching.exercise_format.model import hidden_parts
@@ -123,6 +124,8 @@ def read_leniently(folder: Path, problems: Problems, *, is_strict: bool = True, 
         return None
     defaults = Presentation.read(card)
     steps = tuple(replace(step, presentation=step.presentation.with_defaults(defaults)) for step in steps)
+    if objects and not defaults.level and kind_of(steps) == kinds.LAB.name:
+        steps = opened_on_application(steps, CARD)
     steps = with_goal_scopes(steps, card, problems)
     lab = Lab(
         name=lab_name(folder),

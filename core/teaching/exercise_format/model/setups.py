@@ -19,10 +19,14 @@ OTHER_TARGET = re.compile(r"etcd-\d+|(scheduler|controller-manager)-2|.*\{\w+\}.
 
 @dataclass(frozen=True, slots=True)
 class Setup:
-    """If it is hidden, the page shows neither its commands nor what they did."""
+    """If it is hidden, the page shows neither its commands nor what they did.
+
+    An implicit one only waits for the lab's application to start, so the page does not mention it.
+    """
 
     script: Script
     is_hidden: bool
+    is_implicit: bool = False
 
     @property
     def commands(self) -> str:
