@@ -10,18 +10,23 @@ NO_EXPERIMENT = (
     "warning: 'truth' is a constant, so the page shows it as what happened before the student does anything; "
     "describe the experiment in 'when'"
 )
+NO_TASK = "warning: no task follows this prediction, so the page shows its answer at once; add a task that tests it"
 
 
 def prediction_warnings(lab: Lab) -> list[BadLab]:
     """Return a warning for each prediction whose `truth` and `when` read nothing from the run."""
-    return [
-        BadLab(LESSON, step.line_of("truth"), NO_EXPERIMENT)
-        for step in lab.steps
-        if isinstance(step, Predict) and _lacks_experiment(step)
-    ]
+    return [_warning(step) for step in lab.steps if isinstance(step, Predict) and _lacks_experiment(step)]
+
+
+def _warning(step: Predict) -> BadLab:
+    if step.question.stated is None or step.question.when:
+        return BadLab(LESSON, step.line_of("truth" if step.question.stated is None else "when"), NO_EXPERIMENT)
+    return BadLab(LESSON, step.line_of("answer"), NO_TASK)
 
 
 def _lacks_experiment(step: Predict) -> bool:
+    if step.question.awaits:
+        return False
     truth, when = step.question.truth, step.question.when
     return truth is not None and _is_constant(truth) and (when is None or _is_constant(when))
 

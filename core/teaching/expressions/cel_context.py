@@ -3,7 +3,7 @@
 Only the variables that an expression names are read, because goals are checked after every change and journals get long.
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Container, Mapping
 from dataclasses import dataclass, field
 from operator import attrgetter
 from sys import maxsize
@@ -63,6 +63,7 @@ class CelContext:
     home_files    reads the student's home directory
     old_files     the modification times of the files from before the run, by path
     namespace     limits `objects` and `history` for an expression that names no namespace
+    passed_steps  the ids of the steps that the student has passed
     """
 
     view: ClusterView
@@ -78,6 +79,7 @@ class CelContext:
     home_files: Callable[[], Tree] = dict
     old_files: Mapping[str, float] = field(default_factory=dict)
     namespace: str = ""
+    passed_steps: Container[str] = ()
 
     def ask(self, expression: Expression) -> Any:
         """Evaluate an expression. Raises NotYet or BadExpression."""

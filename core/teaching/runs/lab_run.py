@@ -437,7 +437,9 @@ class LabSession:
         context = CelContext(view, first.began, answers, teacher=teacher, draw=first.draw, inputs=self.inputs)
         context = replace(context, is_passed=first.passed is not None, home_files=cache(self.home_files))
         old_files = self.run.steps.get(self.lab.steps[0].id, {}).get("old_files", {})
-        return replace(context, old_files=old_files, checked=first.reasons if first.passed is None else None)
+        passed_steps = {key for key, stored in self.run.steps.items() if has_passed(stored)}
+        checked = first.reasons if first.passed is None else None
+        return replace(context, old_files=old_files, passed_steps=passed_steps, checked=checked)
 
     def _begin(self) -> None:
         """Run the step's set-up if the cluster lacks it. On the first visit, save a checkpoint and inject the fault."""

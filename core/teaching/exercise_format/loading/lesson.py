@@ -6,7 +6,7 @@ from pathlib import Path
 
 from core.teaching.exercise_format.loading.format import formats
 from core.teaching.exercise_format.model.lab import find_step
-from core.teaching.exercise_format.steps import KINDS, ActStep, Broken, Step
+from core.teaching.exercise_format.steps import KINDS, ActStep, Broken, Predict, Step
 from core.teaching.parsing.fields import read_fields
 from core.teaching.parsing.pictures import BadPicture, Picture
 from core.teaching.parsing.problems import BadLab, Problems
@@ -42,6 +42,7 @@ class LessonReader:
         steps = [self._step(lines, each, number) for number, each in enumerate(found[:STEPS_MAX], 1)]
         for place, step in enumerate(steps):
             self._check_unique(step, steps[:place])
+        steps = [_with_experiment(step, steps[place + 1 :]) for place, step in enumerate(steps)]
         return tuple(self._resolve_after(step, steps[:place]) for place, step in enumerate(steps))
 
     def _step(self, lines: list[str], found: StepLines, number: int) -> Step:
@@ -94,3 +95,11 @@ class LessonReader:
             problem = f"'after' of {step.title!r} names {step.after!r}, which is not an earlier step"
             self.problems.append(BadLab(LESSON, step.line_of("after"), problem))
         return step
+
+
+def _with_experiment(step: Step, later: list[Step]) -> Step:
+    """Let a prediction with `answer` and without `when` await the next task."""
+    if not isinstance(step, Predict) or step.question.stated is None or step.question.when:
+        return step
+    task = next((each for each in later if isinstance(each, ActStep)), None)
+    return replace(step, question=replace(step.question, awaits=task.id)) if task else step
