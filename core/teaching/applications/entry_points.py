@@ -1,6 +1,5 @@
 """Chooses where simulated users enter an application, and which paths they request. It reads the stored objects."""
 
-import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import cached_property
@@ -10,6 +9,7 @@ from typing import NamedTuple
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.references.hosts import host_references, settings_of
 from core.analysis.references.inputs import Inputs, PodSource, template_of
+from core.analysis.references.proxied_paths import example_of, proxied_paths
 from core.analysis.references.stores import store_of
 from core.analysis.resilience.baseline.entry_points import AUXILIARY
 from core.analysis.resilience.baseline.stand_ins import MILLIS_PER_REQUEST
@@ -24,14 +24,12 @@ from core.lib.kube.quantities import milli
 from core.lib.kube.services import has_virtual_ip, selects_labels
 from core.lib.kube.users import GROUP, GROUPS_MAX, users_of
 from core.linux.network.objects import POLICIES
-from core.linux.programs.servers.nginx.syntax import parse, walk
 from core.simulator.engine.injection.traffic import NOT_HTTP
 from core.teaching.applications.stand_ins import stand_in_containers
 
 RATE = 5  # requests per second for one path
 TOTAL_RATE = 40  # for all paths, so that no estimated capacity of a shared backend is reached
 TLS_PORTS = frozenset({443, 8443})  # the users of a Service speak plain HTTP
-LITERAL = re.compile(r"\^?(/[\w./~-]*?)(\.[*+].*|[^\w./~-].*)?")
 
 
 @dataclass(frozen=True, slots=True)
@@ -153,11 +151,7 @@ class Application:
 
     def _proxied_paths(self, pod: PodSource) -> Iterator[str]:
         for _, text, stored in settings_of(self.view, pod):
-            for directive in walk(parse(text, "nginx.conf")) if stored and "proxy_pass" in text else ():
-                is_proxy = any(each.name == "proxy_pass" for each in directive.block or ())
-                pattern = "".join(directive.args[-1:]).removeprefix("=")
-                if directive.name == "location" and is_proxy and pattern.startswith(("/", "^/")):
-                    yield example_of(pattern)
+            yield from proxied_paths(text) if stored else ()
 
     def _is_store(self, key: Key) -> bool:
         """An embedded database or a sidecar does not count."""
@@ -216,15 +210,6 @@ def host_of_users(ingress: Obj) -> str:
     """Return the host for which the users of an Ingress ask: that of its first rule, if any."""
     rules = ingress["spec"].get("rules")
     return str(rules[0].get("host", "")) if rules else ""
-
-
-def example_of(pattern: str) -> str:
-    """Return a path that a prefix or a regular expression matches, such as `/api/` for `/api(/|$)(.*)`."""
-    found = LITERAL.fullmatch(pattern)
-    if found is None:
-        return "/"
-    start, rest = found[1], found[2] or ""
-    return f"{start}/" if rest.startswith("(/") and not start.endswith("/") else start
 
 
 def _plain_paths(rule: Obj) -> list[str]:

@@ -7,11 +7,11 @@ import zipfile
 import pytest
 import yaml
 
+from core.analysis.references.proxied_paths import example_of
 from core.analysis.resilience.manifests import BadInput
 from core.lib.kube.users import GROUPS_MAX
 from core.teaching.applications import setup
 from core.teaching.applications.assumptions import assumptions_of
-from core.teaching.applications.entry_points import example_of
 from core.teaching.scripts.virtual_cluster import ScriptFailed
 from tests.support.teaching.applications import (
     QUIZ,
