@@ -79,17 +79,21 @@ class GuardRails:
 
     def violations(self, find: Callable[[Obj], Obj | None], opened: float) -> Iterator[str]:
         """Yield a sentence for each guard rail that is down. `find` returns the current version of an object."""
+        return (sentence(rail, original) for rail, original in self.broken(find, opened))
+
+    def broken(self, find: Callable[[Obj], Obj | None], opened: float) -> Iterator[tuple[str, Obj]]:
+        """Yield the name of each guard rail that is down, with the original of its object."""
         for original in self.guarded("exists"):
             if (current := find(original)) is None or is_deleting(current):
-                yield sentence("exists", original)
+                yield "exists", original
         for rail, stands in RAILS.items():
             for original in self.guarded(rail):
                 if (current := find(original)) is not None and not stands(Pair(original, current, opened)):
-                    yield sentence(rail, original)
+                    yield rail, original
         if any(USERS in annotations_of(obj) for obj in self.originals):
             for original in self.guarded("descriptions"):
                 if _descriptions(original, find) != _descriptions(original, self._find_original):
-                    yield sentence("descriptions", original)
+                    yield "descriptions", original
 
     def _find_original(self, obj: Obj) -> Obj | None:
         same_kind = (each for each in self.originals if each["kind"] == obj["kind"])

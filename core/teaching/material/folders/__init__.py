@@ -10,6 +10,7 @@ loader would reject it, because a draft is often incomplete.
     lab.py            keeps a lab's solution, set-up and references consistent with its steps
     demo.py           the title, the scenes and the views of a demo
     scene_blocks.py   a demo script, split into scenes
+    drill.py          the fault, the steps and the repairs of a drill; `drill_scripts.py` edits `scripts.txt`
     step_blocks.py    `lesson.md`, split into steps
     solution.py       `solution.txt`, split into steps
     yaml_fields.py    changing one field of a YAML mapping

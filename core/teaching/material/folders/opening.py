@@ -2,6 +2,7 @@
 
 from core.teaching.history_scripts.capture import Capture
 from core.teaching.material.folders.demo import DemoFolder
+from core.teaching.material.folders.drill import DrillFolder
 from core.teaching.material.folders.folder import ExerciseFolder, Files
 from core.teaching.material.folders.lab import LabFolder
 

@@ -83,7 +83,7 @@ def addresses_like(unknown: PageAddress, objects: Objects) -> list[str]:
     """Return the likeliest address of each of the applications' hosts that are most like a host that was not found."""
     by_host: dict[str, str] = {}
     for entry in entry_points(objects):
-        if not _is_system(entry):
+        if not is_system(entry):
             by_host.setdefault(entry.address.host, entry.address.short)
     hosts = sorted(by_host, key=lambda host: -SequenceMatcher(None, host, unknown.host).ratio())
     return [by_host[host] for host in hosts[:SUGGESTIONS_MAX]]
@@ -99,7 +99,8 @@ def is_offered(view: ClusterView, subject: str) -> bool:
     return any(unreadable.chain_each(partial(read, objects=view.objects), [obj] if obj else []))
 
 
-def _is_system(entry: EntryPoint) -> bool:
+def is_system(entry: EntryPoint) -> bool:
+    """Return whether an address belongs to the cluster itself, and not to an application."""
     return entry.key.namespace in SYSTEM_NAMESPACES or entry.key == API_SERVICE
 
 
@@ -107,7 +108,7 @@ def _rank(entry: EntryPoint) -> tuple[object, ...]:
     is_tool = TOOL.search(f"{entry.key.name} {entry.address.host}") is not None
     is_back_end = BACK_END.search(entry.key.name) is not None
     place = entry.kind, entry.address.target != "/", is_back_end
-    return not entry.has_users, _is_system(entry), is_tool, *place, entry.key
+    return not entry.has_users, is_system(entry), is_tool, *place, entry.key
 
 
 def _entries(offer: Offer, obj: Obj, panel: str, paths: list[str], *, has_users: bool = False) -> Iterator[EntryPoint]:

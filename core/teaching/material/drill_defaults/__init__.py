@@ -1,0 +1,10 @@
+"""Fills in a drill from its recorded fault and repair, so that its author writes little more than the ticket.
+
+    addresses    the addresses that a drill can test, with their goals and their users
+    symptoms     the command that shows the problem, and the one that shows its cause
+    causes       general sentences for the diagnosis, selected by the fields that the fault has changed
+    trial        the job, which compares the healthy, the broken and the repaired cluster
+    fields       writes the result into the folder, and keeps what the author has written
+
+Start with: `trial.py`.
+"""
