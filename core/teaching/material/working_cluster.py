@@ -20,6 +20,7 @@ from core.simulator.jobs.client import JobClient
 from core.teaching.drills.jobs import LEAD
 from core.teaching.material import drafts, replays
 from core.teaching.material.draft_clusters import delete_clusters, delete_idle_clusters
+from core.teaching.material.folders.demo import DemoFolder
 from core.teaching.material.folders.folder import CannotEdit, ExerciseFolder
 from core.teaching.material.folders.on_disk import written
 from core.teaching.material.replays import Reached, Stopped
@@ -59,6 +60,7 @@ def ensure(request: HttpRequest, draft: ExerciseDraft) -> Cluster:
 def open_at(request: HttpRequest, draft: ExerciseDraft, key: str | None) -> list[str]:
     """Bring the cluster and the home directory to the start of a part, or of the first. Raises NotOpened.
 
+    A scene of a demo is played too, because the audience reads its caption afterward.
     Return the new paths of the author's files that the replay's files have displaced.
     """
     cluster, _ = _cluster_of(draft)
@@ -97,22 +99,12 @@ def replay(
         files = folder.files if key == BROKEN else folder.without_fault().files
         with written(draft.name, files) as path:
             return _call(request, folder, replays.play_drill, path, start)
+    if isinstance(folder, DemoFolder):
+        with written(draft.name, folder.playable_until(key).files) as path:
+            return _call(request, folder, replays.play_demo, path / folder.file)
     place = 0 if key is None else folder.index_of(key)
-    if draft.kind == ExerciseDraft.Kind.DEMO:
-        with written(draft.name, _scenes_before(folder, place).files) as path:
-            return _call(request, folder, replays.play_demo, next(path.glob("*.txt")))
     with written(draft.name, folder.files) as path:
         return _call(request, folder, replays.play_lab, path, folder.parts[: place + 1], cluster, start, runs_setup)
-
-
-def _scenes_before(folder: ExerciseFolder, place: int) -> ExerciseFolder:
-    """Return a valid demo with the scenes before `place`, and one more that does nothing."""
-    for part in reversed(folder.parts[place:]):
-        folder = folder.without(part.key)
-    folder, _ = folder.with_new_part("scene")
-    for index in range(place + 1):
-        folder = folder.with_text(folder.parts[index].key, "Scene")
-    return folder.with_card_field("title", "Demo").with_card_field("about", "Demo")
 
 
 def _call(request: HttpRequest, folder: ExerciseFolder, job: Callable[..., Reached | Stopped], *given: Any) -> Reached:

@@ -128,6 +128,11 @@ class DemoFolder(ExerciseFolder):
         """Move a scene by `offset` places. Its key changes with its place."""
         return self._with_scenes(reordered(self._scenes, self.index_of(key), offset))
 
+    def playable_until(self, key: str | None) -> Self:
+        """Return the commands up to the end of a scene, or none. Captions are left out, because they can be invalid."""
+        scenes = self._scenes[: self.index_of(key) + 1] if key else [Paragraph()]
+        return self._with_scenes([scene.with_text("") for scene in scenes])
+
     @cached_property
     def _split(self) -> tuple[list[Paragraph], str]:
         return split_paragraphs(self.file_text(self.file))

@@ -64,6 +64,13 @@ def test_a_script_has_a_card_and_scenes():
     assert [demo().key_at("cafe.txt", line) for line in (8, 10, 15, 18, 99)] == [None, "1", "1", "2", "2"]
 
 
+@pytest.mark.parametrize(("key", "words"), [(None, ["settle"]), ("1", ["level", "settle", "$", "settle"])])
+def test_the_first_scenes_play_even_with_an_invalid_caption(key, words):
+    folder = demo().with_text("1", "{undefined}").playable_until(key)
+
+    assert [action.word for scene in parsed(folder).acts for action in scene.actions] == words
+
+
 def test_a_view_is_written_as_commands():
     folder = demo().with_field("1", "level", None).with_field("2", "highlight", ["node/worker-1", "node/worker-2"])
 
