@@ -20,24 +20,15 @@ from core.teaching.authoring.value_schemas import (
     write_schema,
 )
 from core.teaching.expressions.compiling import CUSTOM, RESOURCES
+from core.teaching.parsing.suggestions import suggestion
 
 NUMBERS = {"int", "uint", "double"}
-LISTED_MAX = 12
 Scope = Mapping[str, Schema]
 
 
 def constant(value: Any) -> Schema:
     """Return the schema of a literal."""
     return Schema(type_name(value), constants=(value,), is_constant=True)
-
-
-def suggestion(name: str, known: Collection[str]) -> str:
-    """Return the end of a message: the closest known name, or else some of the known names."""
-    by_lowercase = {each.lower(): each for each in known}
-    if close := get_close_matches(name.lower(), by_lowercase, 1, 0.7):
-        return f"; did you mean {by_lowercase[close[0]]!r}?"
-    listed = ", ".join(list(known)[:LISTED_MAX])
-    return f"; use one of: {listed}{', …' if len(known) > LISTED_MAX else ''}" if known else ""
 
 
 class Inference:

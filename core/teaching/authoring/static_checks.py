@@ -11,7 +11,7 @@ from math import isfinite
 from typing import Any
 
 from core.lib.apimachinery.cel.tree import Kind, Node
-from core.teaching.authoring.inference import NUMBERS, Inference, Scope, constant, suggestion
+from core.teaching.authoring.inference import NUMBERS, Inference, Scope, constant
 from core.teaching.authoring.value_schemas import Schema, variable_schemas
 from core.teaching.exercise_format.answer_types import Answer, Choice, Click, Number, Order, key_of
 from core.teaching.exercise_format.loading.lesson import LESSON
@@ -19,6 +19,7 @@ from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.exercise_format.question import Question
 from core.teaching.expressions.compiling import OVER_BUDGET, TOO_COSTLY, BadExpression, Expression, NotYet
 from core.teaching.parsing.problems import BadLab
+from core.teaching.parsing.suggestions import suggestion
 
 ENTRIES_MIN, ENTRIES_MAX, ITERATIONS = 10, 1000, 10_000  # of the run on which an expression is tried
 SAMPLE_POD = {
@@ -48,6 +49,8 @@ def static_problems(lab: Lab) -> list[BadLab]:
             place, _, line = expression.place.rpartition(":")
             field = "never" if name == "what" else name
             label = "always" if getattr(owner, "always", False) else field
+            if expression.is_generated:
+                label = owner.declared.verb
             messages = [f"{label!r}: {each}" for each in _expression_problems(owner, field, expression, scope)]
             if _is_too_costly(expression):
                 messages.append(TOO_COSTLY)

@@ -5,6 +5,7 @@ Only the variables that an expression names are read, because goals are checked 
 
 from collections.abc import Callable, Container, Mapping
 from dataclasses import dataclass, field
+from functools import cache
 from operator import attrgetter
 from sys import maxsize
 from typing import Any
@@ -16,6 +17,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.analysis.readmodel.history import name_of
 from core.analysis.readmodel.packets import read as send
 from core.journal.reading import after, of_kinds
+from core.kubernetes.apiserver.store.retained import RetainedObjects
 from core.kubernetes.runtime.records import Drained
 from core.lib.kube.manual_roles import ManualRole
 from core.lib.kube.resources import CHATTER
@@ -23,6 +25,7 @@ from core.linux.kernel.inodes import Tree
 from core.linux.network.topology import WalkResult
 from core.models import TAKEN_OVER, KernelTable, Revision
 from core.models.prepared import prepared
+from core.simulator.engine.lifecycle.servers import server_of
 from core.teaching.attribution.authors import Attribution
 from core.teaching.expressions.compiling import Expression, NotYet, stored_name
 from core.teaching.expressions.etcd_snapshots import snapshot_keys
@@ -106,6 +109,11 @@ class CelContext:
         """Return the objects of a resource, which becomes an input of the step."""
         self.inputs.resources.add(resource)
         return self.teacher.objects(self.view, resource)
+
+    def objects_at_start(self) -> Callable[[str], list[dict[str, Any]]]:
+        """Return a function that lists the objects of a resource as they were when the step started."""
+        past = cache(lambda: RetainedObjects(server_of(self.view.cluster.pk).cache, self.since.revision))
+        return lambda resource: past().all(resource)
 
     def _connect(self, sender: str, receiver: str) -> list[str]:
         """Return the receiver of each of ten connections, or "" for one that fails."""

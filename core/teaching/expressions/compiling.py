@@ -17,6 +17,7 @@ from core.teaching.expressions.query_filters import QueryFilter, filters_of
 from core.teaching.expressions.variables import VARIABLES
 
 LENGTH_MAX = 1000  # characters
+GENERATED_LENGTH_MAX = 20_000
 STEPS_MAX = 6_000_000  # for one evaluation
 ENTRY_STEPS = 200  # more for each entry of a list variable, so that a long run can still be scanned
 CONNECT_STEPS = 10_000  # for each pair of sender and receiver
@@ -46,15 +47,17 @@ class NotYet(LookupError):
 
 @dataclass(frozen=True)
 class Expression:
-    """A compiled expression. `place` is its file and line. Raises BadExpression."""
+    """A compiled expression. `place` is its file and line. It `is_generated` from a declared goal. Raises BadExpression."""
 
     text: str
     place: str = field(default="", compare=False)
+    is_generated: bool = field(default=False, compare=False)
     _too_many_entries: dict[Hashable, int] = field(default_factory=dict, init=False, repr=False, compare=False)
 
     def __post_init__(self) -> None:
-        if len(self.text) > LENGTH_MAX:
-            raise BadExpression(f"an expression can have at most {LENGTH_MAX} characters, not {len(self.text)}")
+        length_max = GENERATED_LENGTH_MAX if self.is_generated else LENGTH_MAX
+        if len(self.text) > length_max:
+            raise BadExpression(f"an expression can have at most {length_max} characters, not {len(self.text)}")
         for name, parent in self.program.tree.free_variables():
             is_listed = parent is not None and parent.kind is Kind.MACRO and parent.value in ("filter", "map")
             if is_listed and name.value in MAPS:
@@ -64,7 +67,7 @@ class Expression:
 
     def __getstate__(self) -> dict[str, object]:
         """Leave out the program. The process that receives the expression compiles it on first use."""
-        return {"text": self.text, "place": self.place, "_too_many_entries": {}}
+        return {"text": self.text, "place": self.place, "is_generated": self.is_generated, "_too_many_entries": {}}
 
     @cached_property
     def program(self) -> StandardProgram:

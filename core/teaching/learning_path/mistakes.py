@@ -8,15 +8,13 @@ from typing import NamedTuple
 from core.models import LabRun
 from core.teaching.exercise_format.answer_types import Choice, key_of
 from core.teaching.exercise_format.model.lab import Lab
-from core.teaching.exercise_format.model.step import Step
+from core.teaching.exercise_format.model.step import CHALLENGE, Step
 from core.teaching.exercise_format.steps.explain import Explain
 from core.teaching.exercise_format.steps.observe import Observe
 from core.teaching.exercise_format.steps.predict import Predict
 from core.teaching.runs.attempts import Attempt
 from core.teaching.runs.first_try import was_wrong
 from core.teaching.topics.topics import Subject, subjects_of
-
-CHALLENGE = "Challenge: "  # starts the title of the step that tests the whole lab
 
 
 class KnownQuestion(NamedTuple):

@@ -17,7 +17,7 @@ from core.teaching.classes.console.progress import Row, Seat
 from core.teaching.drills.drill_lab import DrillLab
 from core.teaching.drills.goal_list import goal_names
 from core.teaching.drills.steps import Repair
-from core.teaching.exercise_format.clauses import FileGoal, Must
+from core.teaching.exercise_format.clauses import AccessClause, FileGoal, Must
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.exercise_format.model.step import StepStatus
 from core.teaching.exercise_format.steps import ActStep
@@ -100,7 +100,7 @@ def _unmet_goal(session: LabSession) -> str:
     if not isinstance(session.step, ActStep):
         return ""
     findings = session.judge().findings
-    rules = {clause.say for clause in session.step.wants if not isinstance(clause, Must | FileGoal)}
+    rules = {clause.say for clause in session.step.wants if not isinstance(clause, Must | FileGoal | AccessClause)}
     unmet = [each for each in findings if each.standing == StepStatus.WRONG]
     unmet += [each for each in findings if each.standing == StepStatus.OPEN and each.say not in rules]
     return session.lab.translations.say(unmet[0].say) if unmet else ""

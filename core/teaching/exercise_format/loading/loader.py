@@ -126,7 +126,7 @@ def read_leniently(folder: Path, problems: Problems, *, is_strict: bool = True, 
     steps = tuple(replace(step, presentation=step.presentation.with_defaults(defaults)) for step in steps)
     if objects and not defaults.level and kind_of(steps) == kinds.LAB.name:
         steps = opened_on_application(steps, CARD)
-    steps = with_goal_scopes(steps, card, problems)
+    steps = with_goal_scopes(steps, card, objects, problems)
     lab = Lab(
         name=lab_name(folder),
         title=card.take("title", str),

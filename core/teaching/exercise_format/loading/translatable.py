@@ -5,7 +5,7 @@ from functools import cache
 
 from core.lib.language import Phrase
 from core.teaching.exercise_format.answer_types import Choice, Number, Order
-from core.teaching.exercise_format.clauses import CheckedGoal, FileGoal, Must, Never
+from core.teaching.exercise_format.clauses import AccessClause, CheckedGoal, FileGoal, Must, Never
 from core.teaching.exercise_format.deviations import Deviation
 from core.teaching.exercise_format.loading.format import formats
 from core.teaching.exercise_format.model.lab import Lab, Misconception
@@ -34,7 +34,7 @@ TRANSLATABLE_FIELDS: dict[type, tuple[str, ...]] = {
     Build: ("code", "table"),
     Table: ("worlds",),
     World: ("name", "wants"),
-    **dict.fromkeys((Must, Never, CheckedGoal, FileGoal, Want, Deviation), ("say",)),
+    **dict.fromkeys((Must, Never, CheckedGoal, FileGoal, AccessClause, Want, Deviation), ("say",)),
 }
 """Class → its fields that are translatable texts, or contain some."""
 

@@ -17,6 +17,7 @@ from core.teaching.parsing.fields import Fields
 from core.teaching.parsing.presentation import Presentation
 
 POINTS_MAX = 1000
+CHALLENGE = "Challenge: "  # starts the title of the step that tests the whole lab
 NO_QUESTION = phrase("the step “{title}” has no question")
 
 
@@ -183,6 +184,11 @@ class Step(ABC):
     def is_puzzle(self) -> bool:
         """Whether the student has to find a cause that the step hides."""
         return self.hides_cause or bool(self.fog) or bool(self.setup and self.setup.is_hidden)
+
+    @property
+    def hides_values(self) -> bool:
+        """Whether the values that its goals require are an answer, which a generated sentence must not reveal."""
+        return self.is_puzzle or self.id == "challenge" or self.title.startswith(CHALLENGE)
 
     def take(self, text: str) -> Any:
         """Parse an answer into the value to store. Raises BadAnswer, also if the step has no question."""

@@ -1,6 +1,5 @@
 """act and make: something to do, by kubectl, by click or by a manifest. What counts is what the cluster then is."""
 
-import re
 from dataclasses import dataclass, replace
 from typing import Any, ClassVar
 
@@ -8,6 +7,7 @@ from core.analysis.references.model import Reference
 from core.lib.language import Quote, phrase
 from core.teaching.exercise_format.broken_references import broken_reference
 from core.teaching.exercise_format.clauses import CheckedGoal, Clause, FileGoal, Must, Never, read_clause
+from core.teaching.exercise_format.declared_goals.reading import read_namespace
 from core.teaching.exercise_format.deviations import Deviation, first_deviation, read_deviations
 from core.teaching.exercise_format.model.step import Finding, Step, StepResult, StepStatus
 from core.teaching.expressions.cel_context import CelContext
@@ -122,14 +122,6 @@ def has_file_goal(step: Step) -> bool:
 def has_cluster_goal(step: Step) -> bool:
     """Return whether a step has a goal other than a file in the home directory."""
     return isinstance(step, ActStep) and not all(isinstance(goal, FileGoal) for goal in step.wants)
-
-
-def read_namespace(fields: Fields) -> str:
-    """Read the field `namespace` of a step or a lab, or return "" if it is missing."""
-    is_set, namespace = fields.has("namespace"), fields.take("namespace", str, "")
-    if is_set and not re.fullmatch(r"\*|[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?", namespace):
-        fields.report("""'namespace' must be the name of a namespace, or "*" for all""", "namespace")
-    return namespace
 
 
 def _goals(fields: Fields) -> dict[str, Any]:

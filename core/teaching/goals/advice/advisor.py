@@ -15,7 +15,7 @@ from core.lib.kube.resources import WORKLOADS
 from core.lib.language import noted, phrase
 from core.models import LabRun
 from core.teaching.attribution.authors import changed_by_student
-from core.teaching.exercise_format.clauses import OLD_FILE, CheckedGoal, Clause, FileGoal, Must, Never
+from core.teaching.exercise_format.clauses import AccessClause, CheckedGoal, Clause, FileGoal, Must, Never
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.exercise_format.model.step import Finding, StepStatus
 from core.teaching.exercise_format.steps import ActStep, Step
@@ -133,10 +133,10 @@ class Advisor:
             shown = "" if advice.reveals else advice.text
             return [Finding(UNOBSERVABLE, StepStatus.OPEN, reason=advice.text, public_reason=shown)]
         goals = list(zip(getattr(self.step, "wants", ()), findings, strict=False))
-        met = [each.standing == StepStatus.PASSED for goal, each in goals if isinstance(goal, Must)]
+        met = [each.standing == StepStatus.PASSED for goal, each in goals if isinstance(goal, Must | AccessClause)]
         broken: list[Finding] = []
         for index, (goal, finding) in enumerate(goals):
-            if finding.standing == StepStatus.PASSED or finding.reason == OLD_FILE:
+            if finding.standing == StepStatus.PASSED or finding.reason:
                 continue
             try:
                 parts, references = self._reasons(goal, finding, is_last=all(met))
