@@ -79,7 +79,7 @@ class VirtualCluster(Runner, ClusterDriver):
     def look(self) -> ClusterView:
         """Return a view of the cluster."""
         self.cluster.reread()
-        return replace(ClusterView.bare(self.cluster), now=self.now())
+        return ClusterView.bare(self.cluster, self.now())
 
     def find(self, obj: Obj) -> Obj | None:
         """Return the current version of an object from a manifest."""

@@ -43,10 +43,9 @@ def outcomes(cluster: VirtualCluster) -> set[str]:
 
 
 def current_view(cluster: VirtualCluster) -> ClusterView:
-    """`look` reads the request counts only up to the time of the cluster's row, which virtual time does not advance."""
+    """Store the request counts that are still in memory, and return a view."""
     cluster.save()
-    cluster.cluster.reread()
-    return ClusterView.bare(cluster.cluster, cluster.now())
+    return cluster.look()
 
 
 def stories(cluster: VirtualCluster) -> list[str]:
