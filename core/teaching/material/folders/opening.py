@@ -6,13 +6,7 @@ from core.teaching.material.folders.drill import DrillFolder
 from core.teaching.material.folders.folder import ExerciseFolder, Files
 from core.teaching.material.folders.lab import LabFolder
 
-FOLDERS: dict[str, type[ExerciseFolder]] = {
-    each.kind: each
-    for each in (
-        LabFolder,
-        DemoFolder,
-    )
-}
+FOLDERS: dict[str, type[ExerciseFolder]] = {each.kind: each for each in (LabFolder, DrillFolder, DemoFolder)}
 
 
 def open_folder(kind: str, files: Files) -> ExerciseFolder:
