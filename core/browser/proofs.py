@@ -16,7 +16,8 @@ from core.teaching.drills import proofs as drills
 from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.game_days import proofs as game_days
 from core.teaching.parsing.fields import BadLab
-from core.teaching.scripts.jobs import JobFailed, Note
+from core.teaching.scripts.jobs import JobFailed
+from core.teaching.scripts.proof import Note, State
 from core.teaching.scripts.virtual_cluster import ScriptFailed
 
 SEED = 1
@@ -73,9 +74,14 @@ def prove(path: Path) -> Iterator[Note]:
     elif lab.experiment:
         yield from game_days.prove(path, SEED, most=1)
     elif labs.has_solution(path):
-        yield from labs.prove(path)
+        yield from map(_as_strict, labs.prove(path))
     else:
         yield Note(f"it has no {labs.SOLUTION}")
+
+
+def _as_strict(note: Note) -> Note:
+    """A step that has not been played may not work here."""
+    return Note(note.text) if note.result and note.result.state is State.NOT_PROVEN else note
 
 
 def _run_job(head: dict[str, Any], body: bytes) -> None:

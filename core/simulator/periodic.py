@@ -54,6 +54,7 @@ JOBS = {
     "live-drills": Job("core.teaching.classes.live_drills.upkeep.sync_all", 2, (WEB,), is_leader_only=True),
     "step-checks": Job("core.teaching.classes.student_work.step_checks.check_active", 15, (WEB,), is_leader_only=True),
     "exercise-proofs": Job("core.teaching.classes.waivers.job.prove_next", 30, (WEB,), is_leader_only=True),
+    "draft-proofs": Job("core.teaching.material.proofs.submit_due", 15, (WEB,), runs_at_start=True),
     "load-monitor": Job("core.simulator.processes.load_monitor.update", 3, (WEB,)),
     "activity": Job("core.simulator.engine.lifecycle.suspension.store_activity", 2, (WEB,)),
     "peers": Job("core.lib.instance.peers.refresh", 2, (WEB,)),

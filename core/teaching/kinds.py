@@ -28,6 +28,7 @@ class Kind:
     result     a subclass of `runs.result.Result`: how a stored run counts, and what it hides
     page       a subclass of `pages.page.Page`: how a run starts, and its column on the lab page
     check      a subclass of `authoring.check.Check`: what `lab check` and an upload run
+    script_proof   for an exercise that is one file: a function that takes its path, and yields the notes of its proof
     activity   a subclass of `runs.activities.Activity`, if a class can assign it
     urls       a module with `urlpatterns`, each with a policy (`core.web.common.policies`)
     practice   a function that takes a request, and returns more context for the page that lists the drills
@@ -39,6 +40,7 @@ class Kind:
     result: str = ""
     page: str = ""
     check: str = ""
+    script_proof: str = ""
     activity: str = ""
     urls: str = ""
     practice: str = ""

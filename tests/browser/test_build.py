@@ -53,7 +53,7 @@ def test_only_proven_lessons_are_offered(shared_python):
 @pytest.mark.parametrize(
     ("path", "pattern", "replacement", "reason"),
     [
-        (f"{LAB}/solution.txt", r"(?s)> next.*", "", "the solution ends before"),
+        (f"{LAB}/solution.txt", r"(?s)> next.*", "", "has no solution"),
         in_soak(f"{DRILL}/scripts.txt", "== repair:", "== repair: idle\n> kubectl get pods\n\n== repair:", "must pass"),
     ],
     ids=["lab", "drill"],

@@ -16,12 +16,13 @@ from core.simulator.jobs.protocol import JobStalled
 from core.teaching.drills import jobs
 from core.teaching.drills.drill_lab import DrillLab
 from core.teaching.drills.mutants.report import PROGRESS, check_mutants
-from core.teaching.drills.proofs import NOT_PROVEN, SEEDS, seeds_to_prove
+from core.teaching.drills.proofs import SEEDS, WARNING, seeds_to_prove
 from core.teaching.drills.starting import drill_named, start_drill
 from core.teaching.exercise_format.loading.private_uploads import restrict_unowned_runs
 from core.teaching.exercise_format.loading.registry import UnknownLab, drill_catalog
 from core.teaching.game_days import proofs as game_day_proofs
 from core.teaching.parsing.text import displayed_text
+from core.teaching.scripts.proof import NOT_PROVEN
 
 
 class Command(ClusterCommand):
@@ -102,9 +103,9 @@ class Command(ClusterCommand):
                 if note.is_problem and (place := note.text.partition(" ")[0]) not in reported:
                     places.add(place)
                     self.stdout.write(f"{folder.name} (seed {seed}): {note.text}")
-                elif note.text.startswith(NOT_PROVEN) and seed == seeds[0]:
+                elif note.text.startswith((NOT_PROVEN, WARNING)) and seed == seeds[0]:
                     self.stdout.write(f"{folder.name}: {note.text}")
-                elif is_verbose and not note.is_problem:
+                elif is_verbose and note.text and not note.is_problem:
                     self.stdout.write(f"{note.text}\n\n")
             reported |= places
         if not reported:

@@ -11,19 +11,17 @@ from core.lib.instance.outputs import OutputKind
 from core.management.commands._command import ClusterCommand, command_errors, save
 from core.simulator.engine.history.clusterfile import BadFile
 from core.simulator.jobs.client import JobClient
-from core.simulator.jobs.protocol import JobFailed, JobStalled
-from core.teaching.authoring.check import check_of
-from core.teaching.authoring.checking import check_lab
+from core.simulator.jobs.protocol import JobStalled
+from core.teaching.authoring.checking import check_lab, is_built_in
 from core.teaching.authoring.concepts import concept_problems
 from core.teaching.authoring.predictions import prediction_warnings
+from core.teaching.authoring.proving import KIND, is_script, proof_notes
 from core.teaching.authoring.unread_files import unread_in_folder
 from core.teaching.demos import script_registry
-from core.teaching.demos.jobs import KIND, play_script
 from core.teaching.demos.script_registry import SHIPPED, captions_of, checked_scripts, load_script, scripts_beside
 from core.teaching.exercise_format.loading.demo_files import scripts_in
 from core.teaching.exercise_format.loading.loader import CARD, lab_name, source_texts
 from core.teaching.exercise_format.loading.registry import CATALOGUE, DRILLS, GAME_DAYS, builtin_folders, list_exercises
-from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.parsing.fields import BadLab, find_file
 from core.teaching.parsing.translations import FILES, Translations, updated
 from core.teaching.runs.grading import Grade, grade
@@ -85,17 +83,13 @@ class Command(ClusterCommand):
                 return False
             problems = found.problems
         elif is_script(folder):
-            try:
-                play_script(JobClient(KIND), folder, None, lambda scene: None)
-            except JobFailed as error:
-                self.stdout.write(str(error))
+            if not self._is_proven(folder):
                 return False
             script = load_script(folder)
             found, size, problems = script.translations, f"{len(script.acts)} scene{pluralize(script.acts)}", []
         else:
-            is_built_in = folder.resolve().parent == CATALOGUE.resolve()
-            lab, problems = check_lab(folder, is_trusted=is_built_in)
-            problems += concept_problems(lab) if lab and is_built_in else []
+            lab, problems = check_lab(folder, is_trusted=is_built_in(folder))
+            problems += concept_problems(lab) if lab and is_built_in(folder) else []
             for warning in unread_in_folder(folder):
                 self.stderr.write(warning, style_func=str)
             for remark in prediction_warnings(lab) if lab and not problems else ():
@@ -103,7 +97,7 @@ class Command(ClusterCommand):
             found, size = (lab.translations, f"{len(lab.steps)} steps") if lab else (Translations(), "")
         for problem in problems:
             self.stdout.write(f"{folder.name}/{problem}")
-        if plays and lab and not problems and not self._plays(folder, lab):
+        if plays and lab and not problems and not self._is_proven(folder):
             return False
         if not problems:
             left = (f"; {count} left to translate in {FILES[code]}" for code, count in found.lacking.items() if count)
@@ -111,15 +105,15 @@ class Command(ClusterCommand):
             self.stdout.write(f"{name}: OK, {size}{''.join(left)}")
         return not problems
 
-    def _plays(self, folder: Path, lab: Lab) -> bool:
-        """Play a valid lab, and print its problems. Progress and remarks go to standard error."""
-        is_passed = True
-        for note in check_of(lab).play(folder):
+    def _is_proven(self, path: Path) -> bool:
+        """Print the problems of an exercise's proof. Progress and remarks go to standard error."""
+        is_passed, prefix = True, "" if is_script(path) else f"{path.name}/"
+        for note in proof_notes(path, JobClient(KIND)):
             if note.is_problem:
-                self.stdout.write(f"{folder.name}/{note.text}")
+                self.stdout.write(f"{prefix}{note.text}")
                 is_passed = False
-            else:
-                self.stderr.write(f"{folder.name}: {note.text}", style_func=str)
+            elif note.text:
+                self.stderr.write(f"{path.name}: {note.text}", style_func=str)
         return is_passed
 
     def update_messages(self, options: Any) -> None:
@@ -167,11 +161,6 @@ def _contents(path: Path) -> list[Path]:
     if path == SHIPPED or find_file(path, CARD).exists():
         return [path]
     return [*list_exercises(path, ""), *scripts_in(path)] or [path]
-
-
-def is_script(path: Path) -> bool:
-    """Return whether an argument names a demo script instead of a lab's folder."""
-    return path.suffix.lower() == ".txt" and not path.is_dir()
 
 
 def folder_of(name: str) -> Path:

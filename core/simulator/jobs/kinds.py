@@ -53,6 +53,7 @@ KINDS = {
     "demo": Kind(_DEMO, 2, _WARM_SCHEMAS, PROOFS_CPU_MAX, can_refuse=True, is_awaited=True),
     "save-demo": Kind(_SAVE_DEMO, 2, _WARM_SCHEMAS, PROOFS_CPU_MAX, can_refuse=True, is_awaited=True),
     "proofs": Kind(_EXERCISE, 2, _WARM_EXERCISES, PROOFS_CPU_MAX, is_awaited=True),
+    "draft-proof": Kind(_EXERCISE, 3, _WARM_EXERCISES, PROOFS_CPU_MAX),
     "game-day-report": Kind(_APPLICATION, 3, _WARM_SCHEMAS, REPORT_CPU_MAX),
     "report": Kind("core.web.reports.work.report", 4, _WARM_SCHEMAS, REPORT_CPU_MAX, can_refuse=True),
     "background-check": Kind(_EXERCISE, 5, _WARM_EXERCISES),

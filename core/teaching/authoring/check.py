@@ -9,15 +9,11 @@ from django.db import transaction
 from core.models.turns import turn
 from core.simulator.engine.creation import clusters
 from core.simulator.jobs.client import JobClient
-from core.simulator.jobs.kinds import CPU_MAX
-from core.simulator.jobs.protocol import JobFailed, JobStalled
 from core.teaching.exercise_format.loading.loader import CARD
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.kinds import part_of
-from core.teaching.scripts.jobs import Note
+from core.teaching.scripts.proof import Note
 from core.web.dashboard import gallery
-
-STOPPED = f"the run crashed or used more than {CPU_MAX} s of processor time; shorten its `run` commands"
 
 
 class Check:
@@ -37,22 +33,16 @@ class Check:
                 return f"{CARD}: {error}"
         return ""
 
-    def play(self, folder: Path) -> Iterator[Note]:
-        """Yield the progress and the problems of the lab's solution and set-ups, for `lab check`. Raises JobStalled."""
-        from core.teaching.authoring.solutions import proofs  # it imports the shell, which would delay the start
+    def play(self, folder: Path, client: JobClient) -> Iterator[Note]:
+        """Yield the progress and the results of the proof. Raises JobFailed."""
+        return lab_notes(folder, client)
 
-        has_solution = proofs.has_solution(folder)
-        if not has_solution:
-            yield Note(proofs.NOT_PLAYED, False)
-        if has_solution or any(step.setup for step in self.lab.steps):
-            try:
-                yield from JobClient("check").results(lambda: (proofs.prove, folder.resolve()))
-                if self.lab.prepares:
-                    yield from JobClient("check").results(lambda: (proofs.prove_preparation, folder.resolve()))
-            except JobStalled:
-                raise
-            except JobFailed:
-                yield Note(f"{proofs.SOLUTION if has_solution else CARD}:1: {STOPPED}")
+
+def lab_notes(folder: Path, client: JobClient) -> Iterator[Note]:
+    """Run the proof of a lab as a job. It also reports the mistakes of a folder that cannot be read."""
+    from core.teaching.authoring.solutions import proofs  # it imports the shell, which would delay the start
+
+    return client.results(lambda: (proofs.prove, folder.resolve()))
 
 
 def check_of(lab: Lab) -> Check:

@@ -12,6 +12,7 @@ from core.simulator.engine.creation.node_pools import first_pools
 from core.teaching.authoring.check import check_of
 from core.teaching.authoring.static_checks import static_problems
 from core.teaching.exercise_format.loading.loader import CARD, read_leniently
+from core.teaching.exercise_format.loading.registry import CATALOGUE
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.exercise_format.model.requirements import needs_server
 from core.teaching.exercise_format.worlds.server import Server
@@ -36,6 +37,11 @@ def check_lab(folder: Path, *, is_trusted: bool = False) -> tuple[Lab | None, li
         if not check_of(lab).has_own_trial:
             problems += _rejections(folder, lab)
     return lab, problems.in_order()
+
+
+def is_built_in(folder: Path) -> bool:
+    """Return whether a lab is in the catalog, whose tests run the checks that a trusted lab skips."""
+    return folder.resolve().parent == CATALOGUE.resolve()
 
 
 def _check_solution(folder: Path, lab: Lab) -> None:

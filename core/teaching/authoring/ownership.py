@@ -23,7 +23,9 @@ def role_of(user: User | None, name: str) -> StaffRole:
     return role_in(Upload.objects.filter(name__iexact=name).first() or Upload(), user)
 
 
-def install_as(user: User | None, file: IO[bytes], file_name: str, add_demos: uploads.AddDemos = None) -> list[Lab]:
+def install_as(
+    user: User | None, file: IO[bytes], file_name: str, add_demos: uploads.AddDemos = None, prove: uploads.Prove = None
+) -> list[Lab]:
     """Install a zip. A new upload is private before its files appear. Raises BadPack or OSError."""
     name = uploads.name_of(file_name)
     if user is not None and not (uploads_folder() / name).exists():
@@ -32,7 +34,7 @@ def install_as(user: User | None, file: IO[bytes], file_name: str, add_demos: up
     _check_role(user, name)
     proofs = stored_proofs(_folders_of(name))
     try:
-        labs = uploads.install(file, file_name, add_demos=add_demos)
+        labs = uploads.install(file, file_name, add_demos=add_demos, prove=prove)
     finally:
         _release_if_gone(name)
     request_again(proofs, _folders_of(name))

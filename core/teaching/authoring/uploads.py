@@ -1,6 +1,7 @@
 """Installs the labs and demos of an uploaded zip. Either all its labs are kept, or none.
 
-Each lab gets the same checks as in `lab check`, and is then started once. `unzipping.py` finds the files in the archive.
+Each lab gets the same checks as in `lab check`, and is then started once and proven.
+`unzipping.py` finds the files in the archive.
 """
 
 import io
@@ -18,7 +19,7 @@ from core.teaching.authoring.check import check_of
 from core.teaching.authoring.checking import check_lab
 from core.teaching.authoring.unzipping import FILES_MAX, LABS_MAX, PACKED_MAX, UNPACKED_MAX, BadPack, lab_files
 from core.teaching.exercise_format.loading.demo_files import script_name, scripts_in
-from core.teaching.exercise_format.loading.loader import CARD, PLACE, folder_slug
+from core.teaching.exercise_format.loading.loader import CARD, PLACE, folder_slug, lab_name
 from core.teaching.exercise_format.loading.registry import TWICE, drill_catalog, lab_catalog, uploads_folder
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.parsing.fields import BYTES_MAX
@@ -48,6 +49,7 @@ NOTHING = phrase(
 )
 NOT_WRITTEN = phrase("the server cannot write to its data folder: {why}")
 AddDemos = Callable[[Path], None] | None  # writes the demo scripts into the folder that has the unpacked labs
+Prove = Callable[[Path, Lab], None] | None  # raises BadPack if the proof of the lab in that folder fails
 
 
 def name_of(file_name: str) -> str:
@@ -56,7 +58,7 @@ def name_of(file_name: str) -> str:
     return re.sub(r"[^a-z0-9]+", "-", stem.lower()).strip("-")[:NAME_MAX] or "labs"
 
 
-def install(file: IO[bytes], name: str, *, add_demos: AddDemos = None) -> list[Lab]:
+def install(file: IO[bytes], name: str, *, add_demos: AddDemos = None, prove: Prove = None) -> list[Lab]:
     """Keep the labs and demos of the zip called `name`, and replace those of an earlier zip of that name.
 
     Raises BadPack, or OSError if the data folder cannot be written. In both cases the earlier labs stay.
@@ -78,6 +80,10 @@ def install(file: IO[bytes], name: str, *, add_demos: AddDemos = None) -> list[L
             raise BadPack(*(TWICE.format(name=each) for each in sorted(taken)))
         for lab in labs:
             try_out(lab)
+        if prove:
+            folders = {lab_name(path): path for path in fresh.iterdir() if path.is_dir()}
+            for lab in labs:
+                prove(folders[lab.name], lab)
         _replace(uploads_folder() / name, fresh, Path(folder) / ".replaced")
     return labs
 

@@ -11,6 +11,7 @@ separate the scenes. To add a demo, add a text file to `core/teaching/catalog/de
     playback, detours           the presenter's moves and changes
     live                        all that on a live cluster
     jobs, export_view           checks and exports, for commands and for the Demos page
+    proofs                      the result of each scene, for the editor, uploads and `lab check`
     virtual                     plays a whole demo in virtual time
 
 Start with: `script.py`.
@@ -21,5 +22,6 @@ from core.teaching.kinds import Kind
 KIND = Kind(
     "demo",
     result="core.teaching.demos.kind.DemoRules",
+    script_proof="core.teaching.demos.proofs.prove",
     urls="core.teaching.demos.urls",
 )

@@ -26,13 +26,13 @@ def export(request: HttpRequest) -> HttpResponse:
     with TemporaryDirectory(prefix="cluster-viz-") as folder:
         path = _script_path(request, Path(folder))
         try:
-            page = play_for(request, path, language())
+            page = _play_for(request, path, language())
         except JobFailed as error:
             return HttpResponse(translate_noted(str(error)), "text/plain; charset=utf-8", HTTPStatus.BAD_REQUEST)
     return HttpResponse(page, headers={"Content-Disposition": f'attachment; filename="{script_stem(path)}.html"'})
 
 
-def play_for(request: HttpRequest, path: Path, code: str | None = None) -> bytes:
+def _play_for(request: HttpRequest, path: Path, code: str) -> bytes:
     """Call `play_script` for a visitor, whose page shows the progress. Raises JobFailed."""
     publish = partial(positions.publish, kind=positions.SCENE)
     try:

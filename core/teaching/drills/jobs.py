@@ -11,10 +11,11 @@ from core.simulator.jobs.protocol import JobStalled
 from core.simulator.jobs.work import metered
 from core.teaching.drills import proofs, setup, verdict
 from core.teaching.drills.drill_lab import DrillLab
-from core.teaching.scripts.jobs import JobFailed, Note, call, prepare
+from core.teaching.scripts.jobs import JobFailed, call, prepare
+from core.teaching.scripts.proof import Note
 from core.teaching.scripts.script import Script
 
-__all__ = ["JobFailed", "call", "judge", "play", "prepare", "prove", "set_up"]
+__all__ = ["JobFailed", "call", "judge", "play", "prepare", "proof_notes", "prove", "set_up"]
 
 LEAD = 120.0  # virtual seconds before the current minute at which a cluster starts; a set-up takes about that long
 
@@ -36,10 +37,15 @@ def judge(state: Checkpoint, expectations: verdict.Expectations, work_max: float
     return result[0]
 
 
+def proof_notes(folder: Path, seed: int, client: JobClient) -> Iterator[Note]:
+    """Like `prove`, for any client. Raises JobFailed."""
+    return client.results(lambda: (proofs.prove, folder.resolve(), seed))
+
+
 def prove(folder: Path, seed: int) -> Iterator[Note]:
     """Yield the problems of one variant of a drill, and the transcript of its proofs. Raises JobStalled."""
     try:
-        yield from JobClient("proofs").results(lambda: (proofs.prove, folder.resolve(), seed))
+        yield from proof_notes(folder, seed, JobClient("proofs"))
     except JobStalled:
         raise
     except JobFailed:

@@ -12,11 +12,13 @@ from core.models import LabRun
 from core.models.cluster_ownership import is_for_students
 from core.models.prepared import prepared
 from core.simulator.engine.clock import WallClock
+from core.simulator.jobs.client import JobClient
 from core.teaching.authoring.check import Check
 from core.teaching.drills import jobs, page, views
 from core.teaching.drills.drill_lab import DrillLab
 from core.teaching.drills.exam_column import correction_of, flagged_tasks
 from core.teaching.drills.outage_debrief import compare
+from core.teaching.drills.proofs import SEEDS, seeds_to_prove
 from core.teaching.drills.results import is_drill, result_of
 from core.teaching.drills.session import UNAVAILABLE, DrillSession
 from core.teaching.drills.steps import Cause, Repair
@@ -30,7 +32,7 @@ from core.teaching.runs.lab_run import LabSession
 from core.teaching.runs.records import Record
 from core.teaching.runs.result import Result, Status
 from core.teaching.scripts import checks
-from core.teaching.scripts.jobs import Note
+from core.teaching.scripts.proof import Note
 from core.web.common import hooks
 
 
@@ -125,7 +127,7 @@ def _can_withhold_buttons(run: LabRun) -> bool:
 
 
 class DrillCheck(Check):
-    """`drill check` proves the repairs."""
+    """The checks of a drill or a task."""
 
     has_own_trial = True
 
@@ -137,8 +139,13 @@ class DrillCheck(Check):
             return str(error)
         return ""
 
-    def play(self, folder: Path) -> Iterator[Note]:
-        """Run the set-up, and refer to the command that plays the rest."""
-        yield Note("not played; `drill check` plays the repairs of a drill", False)
-        if problem := self.try_out():
-            yield Note(problem)
+    def play(self, folder: Path, client: JobClient) -> Iterator[Note]:
+        """Prove the seeds of `drill check`, up to the first one that has a problem."""
+        for seed in seeds_to_prove(folder, SEEDS):
+            has_problem = False
+            for note in jobs.proof_notes(folder, seed, client):
+                has_problem |= note.is_problem
+                if note.is_problem or note.result:  # only `drill check --verbose` prints the transcript
+                    yield note
+            if has_problem:
+                return

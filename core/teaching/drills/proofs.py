@@ -1,4 +1,4 @@
-"""Proves that a drill's check can be trusted. `manage.py drill check` and the tests share it."""
+"""Proves that a drill's check can be trusted. The editor, uploads and `manage.py drill check` share it."""
 
 import json
 import re
@@ -10,6 +10,9 @@ from time import process_time
 
 from core.lib.kube.objects import Obj
 from core.lib.kube.resources import SERVED
+from core.lib.language import Phrase, phrase
+from core.teaching.authoring.mistakes import mistake_note
+from core.teaching.authoring.static_checks import static_problems
 from core.teaching.drills import guard_rails
 from core.teaching.drills.baseline import regressions, settings_of
 from core.teaching.drills.causes import covering_seeds
@@ -30,14 +33,28 @@ from core.teaching.exercise_format.model.requirements import needs_server
 from core.teaching.expressions.compiling import BadExpression
 from core.teaching.parsing.fields import BadLab
 from core.teaching.scripts.actions import SHOWN_MAX
-from core.teaching.scripts.jobs import Note
+from core.teaching.scripts.proof import NOT_PROVEN, Note, Result, State, command_message
 from core.teaching.scripts.scenario import Exchange
 from core.teaching.scripts.virtual_cluster import POLL, START, ScriptFailed, VirtualCluster
 
 REPAIRS_MIN = 2
 SEEDS = [1, 2, 3]  # that `drill check` proves by default
-NOT_PROVEN = "not proven:"
 UNTOUCHED = "the untouched cluster"
+
+WARNING = "warning:"
+
+NO_REPAIR = phrase("This drill has no repair, so it is not proven.")
+NO_SYMPTOM = phrase("No command shows the symptom, so nothing proves that a repair ends it.")
+NEEDS_SERVER = phrase("These commands run a program that needs a running server, so they are not proven.")
+SYMPTOM_REMAINS = phrase(
+    "The symptom remains after this repair. Complete the repair, or choose a command that shows only the fault."
+)
+SYMPTOM_MISSING = phrase("The broken cluster does not show the symptom. {problem}")
+REPAIR_FAILS = phrase("This repair does not pass the check. Change the repair, or the goals.")
+NOT_BROKEN = phrase("The goals are met without any repair. Break the cluster, or add a goal that the fault violates.")
+EARNS_POINTS = phrase("A student earns points without any repair, because some goals are already met.")
+SHORTCUT_PASSES = phrase("A false repair passes the check: `{commands}`. Add a goal that it violates.")
+NO_SUSPECT = phrase("A student cannot select {name} as the faulty object. Choose another one.")
 
 
 def seeds_to_prove(folder: Path, seeds: list[int]) -> list[int]:
@@ -56,18 +73,21 @@ def prove(folder: Path, seed: int) -> Iterator[Note]:
         if lab.drill is None:
             raise BadLab(CARD, 1, "this is a lab, not a drill; a drill has a 'domain'")
         drill = DrillLab(lab)
-        yield from (Note(str(problem)) for problem in (*lab.translations.problems, *omissions(drill)))
+        yield from map(mistake_note, (*lab.translations.problems, *static_problems(lab), *_unknown_allowed(drill)))
+        yield from _unproven_parts(drill)
+        yield from (Note(f"{WARNING} {problem}", False) for problem in omissions(drill))
         broken = set_up(lab.beginning, drill.scripts.setup, seed, START)
         expectations = cached_expectations(drill, broken)
         broken = broken._replace(files=drill.files_for_learner(broken.files or {}))
         yield Note("\n".join(["== setup", *broken.transcript]), False)
+        yield Note.proven(SCRIPTS, drill.scripts.setup.line)
         yield from _misspelled_changes(drill, broken, expectations)
         yield from prove_chain(drill) if drill.card.is_outage else ()
         yield from _trials(drill, broken, expectations)
     except BadLab as error:
-        yield from (Note(str(problem)) for problem in error.problems)
+        yield from map(mistake_note, error.problems)
     except (ScriptFailed, BadExpression) as error:
-        yield Note(str(error))
+        yield Note.failed(str(error), command_message(str(error)))
 
 
 def prove_repair(folder: Path, seed: int) -> Iterator[Note]:
@@ -108,7 +128,7 @@ def prove_chain(drill: DrillLab) -> Iterator[Note]:
 
 
 def omissions(drill: DrillLab) -> Iterator[BadLab]:
-    """Yield the problems that need no cluster, such as a missing section."""
+    """Yield what a complete drill has, and this one lacks. It still works, so these are warnings."""
     if not drill.card.is_task and drill.checked_symptom is None:
         yield BadLab(SCRIPTS, 1, "add `== symptom`, with a command and the output that the ticket reports")
     repairs = {repr([(each.command, each.given) for each in script.commands]) for script in drill.scripts.repairs}
@@ -118,6 +138,18 @@ def omissions(drill: DrillLab) -> Iterator[BadLab]:
         yield BadLab(LESSON, 1, "the ticket needs 'hints'")
     if not drill.card.is_task and not drill.debrief.path:
         yield BadLab(LESSON, 1, "the debrief's 'path' needs at least one command")
+
+
+def _unproven_parts(drill: DrillLab) -> Iterator[Note]:
+    if not drill.scripts.repairs:
+        yield Note.not_proven(f"{NOT_PROVEN} it has no repair", LESSON, drill.repair.line_of("kind"), NO_REPAIR)
+    if not drill.card.is_task and drill.checked_symptom is None:
+        yield Note.not_proven(
+            f"{NOT_PROVEN} no command shows its symptom", LESSON, drill.ticket.line_of("kind"), NO_SYMPTOM
+        )
+
+
+def _unknown_allowed(drill: DrillLab) -> Iterator[BadLab]:
     for entry in drill.repair.criteria.allow:
         is_of_baseline = entry.partition(" ")[0] in ("nodes", "admission", "isolation", "privileges")
         if "/" in entry and not is_of_baseline and entry.split()[-1] not in map(reference, drill.lab.beginning.objects):
@@ -140,11 +172,15 @@ def _misspelled_changes(drill: DrillLab, broken: BrokenCluster, expectations: Ex
 def _trials(drill: DrillLab, broken: BrokenCluster, expectations: Expectations) -> Iterator[Note]:
     for name in drill.faulty_objects:
         if sum(name in (each, each.partition(" -n ")[0]) for each in broken.suspects) != 1:
-            yield Note(f"{LESSON}: 'object' names {name}; it must match exactly one of: {', '.join(broken.suspects)}")
+            problem = f"'object' names {name}; it must match exactly one of: {', '.join(broken.suspects)}"
+            yield Note.failed(f"{LESSON}:{drill.cause.line_of('object')}: {problem}", NO_SUSPECT.format(name=name))
     if drill.scripts.symptom.commands:
         with broken.restore() as cluster:
             problems = _play(cluster, drill.scripts.symptom)
-            yield from (_transcript(drill.scripts.symptom, cluster), *problems)
+            yield _transcript(drill.scripts.symptom, cluster)
+        for problem in problems:
+            yield Note.failed(problem.text, SYMPTOM_MISSING.format(problem=command_message(problem.text)))
+        yield Note.proven(SCRIPTS, drill.scripts.symptom.line)
     if drill.debrief.path:
         yield from _prove_path(drill.debrief.path, broken)
     attempt = partial(_attempt, drill, broken, expectations)
@@ -195,14 +231,15 @@ def _prove_path(path: tuple[Clue, ...], broken: BrokenCluster) -> Iterator[Note]
     for clue, output in outputs:
         if not contains(output, clue.shows):
             problem = f"{LESSON}:{clue.line}: `{clue.run}` did not print {' '.join(clue.shows.split())!r}:"
-            yield Note("\n    ".join([problem, *output[-SHOWN_MAX:].splitlines()]))
+            text = "\n    ".join([problem, *output[-SHOWN_MAX:].splitlines()])
+            yield Note.failed(text, command_message(text))
 
 
 def _play(cluster: VirtualCluster, script: Script) -> list[Note]:
     try:
         cluster.play(script)
     except ScriptFailed as error:
-        return [Note(str(error))]
+        return [Note.failed(str(error), command_message(str(error)))]
     return []
 
 
@@ -215,7 +252,8 @@ def _attempt(
 ) -> Iterator[Note]:
     """Run a script on the broken cluster, and check the result."""
     if needs_server(script, drill.card.requires):
-        yield Note(f"{NOT_PROVEN} {script.name} needs a running server; try it in the terminal", False)
+        text = f"{NOT_PROVEN} {script.name} needs a running server; try it in the terminal"
+        yield Note.not_proven(text, script.place, script.line, NEEDS_SERVER)
         return
     with broken.restore() as cluster:
         if problems := _play(cluster, script):
@@ -231,16 +269,36 @@ def _attempt(
     yield _transcript(script, cluster, f"# {summary} Points: {verdict.earned} of {verdict.maximum}.", *details)
     where = f"{script.place}:{script.line}: {script.name}"
     if must_pass and check.ignores_symptom:
-        yield Note(f"{NOT_PROVEN} the symptom remains after {script.name}, so no check tests it", False)
-    if must_pass == bool(verdict.problems):
-        yield Note(f"{where} must {'pass' if must_pass else 'fail'}. {summary}")
+        yield Note.failed(
+            f"{where} must end the symptom, but the commands of `== symptom` still show it", SYMPTOM_REMAINS
+        )
+    if must_pass and verdict.problems:
+        reasons = (STAGES[verdict.stage], *verdict.problems)
+        yield Note.failed(f"{where} must pass. {summary}", REPAIR_FAILS, *reasons)
+    elif must_pass:
+        yield Note.proven(script.place, script.line)
+    elif not verdict.problems:
+        yield _false_pass(drill, script, f"{where} must fail. {summary}")
     elif script.name == UNTOUCHED and verdict.earned:
         numbers = ", ".join(str(number) for number, is_met in enumerate(verdict.met, 1) if is_met)
-        yield Note(f"{where} must earn no points, but it meets these goals: {numbers}. Give them 'needs'.")
+        text = f"{where} must earn no points, but it meets these goals: {numbers}. Give them 'needs'."
+        yield _at_goals(drill, text, EARNS_POINTS)
     elif script.name == UNTOUCHED and drill.card.is_outage and list(check.failures) == [len(verdict.met) - 1]:
         yield Note(f"{where} must fail an earlier goal than the last, or the page says that the service is restored.")
     elif script.fails not in summary and not check.protection.notices:  # an undone shortcut never reaches its goal
         yield Note(f"{where} must fail with {script.fails!r}. {summary}")
+
+
+def _false_pass(drill: DrillLab, script: Script, text: str) -> Note:
+    if script.name == UNTOUCHED:
+        return _at_goals(drill, text, NOT_BROKEN)
+    commands = "; ".join(each.command for each in script.commands)
+    return _at_goals(drill, text, SHORTCUT_PASSES.format(commands=commands))
+
+
+def _at_goals(drill: DrillLab, text: str, message: Phrase) -> Note:
+    """Return a problem that the author fixes in the goals, whichever script has shown it."""
+    return Note(text, True, Result(State.FAILED, LESSON, drill.repair.line_of("wants"), None, (message,)))
 
 
 def standard_shortcuts(drill: DrillLab) -> Iterator[Script]:

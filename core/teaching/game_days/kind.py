@@ -6,6 +6,8 @@ from typing import Any
 
 from django.http import HttpRequest, HttpResponse
 
+from core.lib.language import phrase
+from core.simulator.jobs.client import JobClient
 from core.teaching.authoring.check import Check
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.game_days import page, views
@@ -13,7 +15,9 @@ from core.teaching.game_days.own_application import page as application_page
 from core.teaching.game_days.own_application.step import Resilience
 from core.teaching.labs.page import Actions, Page
 from core.teaching.runs.lab_run import LabSession
-from core.teaching.scripts.jobs import Note
+from core.teaching.scripts.proof import Note
+
+NOT_PLAYED = phrase("Only the command `drill check` plays the designs of a game day.")
 
 
 class GameDayPage(Page):
@@ -37,6 +41,6 @@ class GameDayPage(Page):
 class GameDayCheck(Check):
     """`drill check` proves the designs."""
 
-    def play(self, folder: Path) -> Iterator[Note]:
+    def play(self, folder: Path, client: JobClient) -> Iterator[Note]:
         """Refer to the command that plays a game day."""
-        yield Note("not played; `drill check` plays the designs of a game day", False)
+        yield Note.not_proven("not played; `drill check` plays the designs of a game day", "", 1, NOT_PLAYED)

@@ -20,8 +20,8 @@ from core.teaching.game_days.own_application.step import Resilience
 from core.teaching.game_days.starting import first_state
 from core.teaching.game_days.step import Experiment
 from core.teaching.parsing.fields import BadLab, text_of
-from core.teaching.scripts.jobs import Note
 from core.teaching.scripts.manual_roles import read_script_without_roles
+from core.teaching.scripts.proof import Note
 from core.teaching.scripts.script import Script, read_script
 from core.teaching.scripts.virtual_cluster import START
 

@@ -17,6 +17,7 @@ from core.teaching.authoring.unzipping import FILES_MAX, UNPACKED_MAX
 from core.teaching.material.folders.folder import CannotEdit, ExerciseFolder, Files
 from core.teaching.material.folders.opening import open_folder
 from core.teaching.material.names import free_name, with_name
+from core.teaching.material.proofs import request_proof
 from core.web.common.access.visitor import visitor_of
 
 DRAFTS_MAX = 200  # of one instructor
@@ -53,6 +54,7 @@ def create(user: User | None, kind: str, files: Files, name: str = "", **fields:
         if owned_by(user).count() >= DRAFTS_MAX:
             raise DraftRefused(tr("You can have at most {most} drafts. Delete one first.", most=DRAFTS_MAX))
         draft.save()
+    request_proof(draft)
     return draft
 
 
@@ -91,6 +93,7 @@ def store_files(draft: ExerciseDraft, files: Files) -> None:
     draft.version += 1
     draft.changed = wall_time()
     draft.save(update_fields=["archive", "version", "changed"])
+    request_proof(draft)
 
 
 def _check_size(files: Files) -> None:

@@ -23,7 +23,11 @@ from core.teaching.scripts import jobs
 logger = logging.getLogger(__name__)
 
 THREADS_MAX = 200  # for each kind of job
-BATCH_KINDS = ("grading", "background-check")  # they come by the thousand, and each thread loads a cluster
+BATCH_KINDS = (
+    "grading",
+    "background-check",
+    "draft-proof",
+)  # they come by the thousand, and each thread loads a cluster
 
 _pending: dict[int | str, Future[None]] = {}  # by run, or by the name of work that must not block its checks
 _lock = threading.Lock()

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from functools import cache
-from typing import Any, NamedTuple
+from typing import Any
 
 from django.utils.module_loading import import_string
 
@@ -19,13 +19,6 @@ logger = logging.getLogger(__name__)
 
 
 _client: ContextVar[JobClient | None] = ContextVar("job_client", default=None)
-
-
-class Note(NamedTuple):
-    """A problem that a check has found, or a part of its transcript."""
-
-    text: str
-    is_problem: bool = True
 
 
 @contextmanager

@@ -14,13 +14,11 @@ from django.views.decorators.csrf import ensure_csrf_cookie
 from django.views.decorators.http import require_GET, require_http_methods
 
 from core.lib.language import phrase, tr, translate_noted
-from core.simulator.jobs.protocol import JobFailed
 from core.teaching.authoring.ownership import install_as, remove_as, role_of
 from core.teaching.authoring.unread_files import unread_in_zip
 from core.teaching.authoring.unzipping import demo_files
 from core.teaching.authoring.uploads import NOT_WRITTEN, BadPack, export, zipped
 from core.teaching.demos import views as demos
-from core.teaching.demos.export_view import play_for
 from core.teaching.demos.script_registry import NAME_TAKEN, added_files, script_files
 from core.teaching.exercise_format.loading.demo_files import script_name, script_stem, scripts_in
 from core.teaching.exercise_format.loading.loader import lab_name
@@ -29,6 +27,7 @@ from core.teaching.exercise_format.loading.registry import drill_catalog, lab_ca
 from core.teaching.labs.forms import UploadForm
 from core.teaching.parsing.translations import FILES
 from core.teaching.runs.waivers import proofs_of
+from core.teaching.uploads.proofs import UploadProofs
 from core.teaching.uploads.usage import usage_of
 from core.web.common.access import staff
 from core.web.common.access.visitor import visitor_of
@@ -85,7 +84,9 @@ def _install(request: HttpRequest, file: IO[bytes], path: Path) -> None:
     if path.suffix.lower() == ".txt":
         file = io.BytesIO(zipped({f"{script_stem(path)}.txt": file.read()}))
         path = Path(f"demo-{script_stem(path)}.zip")  # so that week-1.txt does not replace week-1.zip
-    install_as(visitor_of(request).user, file, path.name, partial(_add_demos, request, file))
+    proofs = UploadProofs(request)
+    install_as(visitor_of(request).user, file, path.name, partial(_add_demos, request, file), proofs.prove_lab)
+    proofs.report()
     for warning in unread_in_zip(file):
         messages.warning(request, warning)
 
@@ -127,11 +128,7 @@ def _check_demo(request: HttpRequest, path: Path) -> str:
     others = [each for each in added_files(name) if each.parent != uploads_folder() / path.parent.name]
     if name in script_files() or others + scripts_in(path.parent, name) != [path]:
         return NAME_TAKEN.format(file=path.name, name=name)
-    try:
-        play_for(request, path)
-    except JobFailed as error:
-        return translate_noted(str(error))
-    return ""
+    return translate_noted(UploadProofs(request).demo_problem(path))
 
 
 @require_GET

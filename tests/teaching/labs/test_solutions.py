@@ -30,8 +30,7 @@ def test_a_correct_solution_has_no_problems(tmp_path):
         ("MODE=on", "MODE=off", "solution.txt:3:", "is false"),
         ("c.data.mode", "c.data.mood", "solution.txt:3:", "mood"),
         ("answer 1", "answer 2", "solution.txt:4:", "gives the answer 1"),
-        ("> next\n> answer 1\n> next\n", "", "solution.txt:2:", "ends before the step “Count”"),
-        ("> answer 1\n> next\n", "", "lesson.md:12:", "does not pass the step “Count”"),
+        ("> answer 1\n> next\n", "> run 1s\n", "lesson.md:12:", "does not pass the step “Count”"),
         ("create configmap other", "aply -f x", "lesson.md:14:", "aply"),
     ],
 )

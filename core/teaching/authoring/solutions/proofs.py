@@ -3,23 +3,28 @@
 import re
 from collections.abc import Iterator
 from contextlib import closing
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from core.teaching.authoring.solutions.incident_log import IncidentLog
-from core.teaching.authoring.solutions.player import WORDS, Player, create_cluster
+from core.lib.language import Phrase, phrase
+from core.teaching.authoring.checking import check_lab, is_built_in
+from core.teaching.authoring.mistakes import lesson_step, mistake_note, unfinished_steps
+from core.teaching.authoring.solutions.player import Player, create_cluster
 from core.teaching.authoring.solutions.reasons import reasons
-from core.teaching.exercise_format.loading.loader import LESSON, read_lab
+from core.teaching.authoring.solutions.step_proofs import NO_SOLUTION, SETUP_FAILED, StepProofs
+from core.teaching.exercise_format.loading.loader import LESSON
 from core.teaching.exercise_format.model.lab import Lab, find_step
 from core.teaching.exercise_format.model.requirements import needs_server
 from core.teaching.exercise_format.steps import ActStep, Observe, Predict
 from core.teaching.parsing.fields import find_file, text_of
 from core.teaching.parsing.problems import BadLab, Problems
+from core.teaching.parsing.translations import FILES
 from core.teaching.runs.records import has_passed
-from core.teaching.scripts.jobs import Note
+from core.teaching.scripts.proof import Note, State, command_message
 from core.teaching.scripts.scenario import Exchange
 from core.teaching.scripts.script import Script, read_script
-from core.teaching.scripts.virtual_cluster import ScriptFailed, expect
+from core.teaching.scripts.virtual_cluster import ScriptFailed
 
 SOLUTION = "solution.txt"
 OTHER_SEED, OTHER_NAME = 2, "another-cluster"
@@ -29,15 +34,21 @@ PORTABLE = "with 'prepare', the solution must work with any seed and cluster nam
 NEEDS_TASKS = re.compile(r"NotFound|(?<!command )not found|was not met|did not print")
 """Errors of a set-up that the tasks before it could have prevented."""
 
+RUNS_PROGRAM = phrase("The solution runs a program that needs a running server, so this step is not proven.")
+NOT_PORTABLE = phrase(
+    "The solution does not work in another student’s cluster, so Do it for me would fail. "
+    "Use no generated name, and no variable of an earlier step."
+)
+
 
 def has_solution(folder: Path) -> bool:
     """Return whether a lab's folder has a solution."""
     return find_file(folder, SOLUTION).exists()
 
 
-def read_solution(folder: Path) -> Script:
-    """Parse the solution of a lab. Raises BadLab."""
-    text = "\n".join(line.rstrip() for line in text_of(folder / SOLUTION).splitlines())
+def read_solution(folder: Path, end: int | None = None) -> Script:
+    """Parse the solution of a lab, or its first `end` lines. Raises BadLab."""
+    text = "\n".join(line.rstrip() for line in text_of(folder / SOLUTION).splitlines()[:end])
     script, problems = read_script(SOLUTION, text), Problems()
     for number, line in enumerate(text.splitlines(), 1):
         if re.match(r">\S", line):
@@ -47,32 +58,83 @@ def read_solution(folder: Path) -> Script:
 
 
 def prove(folder: Path) -> Iterator[Note]:
-    """Yield the progress and the problems of the solution. If it is missing or cannot be played, run only the set-ups."""
+    """Yield the progress and the results of a lab's proof. The steps before its first mistake are played."""
+    lab, mistakes = check_lab(folder, is_trusted=is_built_in(folder))
+    found = Problems([*mistakes, *(unfinished_steps(lab) if lab else ())])
+    solution = _playable_solution(folder, found)
+    places: list[int | None] = []
+    for mistake in found.in_order():
+        is_in_solution = mistake.place == SOLUTION
+        place = _solution_step(folder, lab, mistake.line) if lab and is_in_solution else lesson_step(folder, mistake)
+        yield mistake_note(mistake, place)
+        places += [] if mistake.place in FILES.values() else [place]
+    if lab is None or not (count := min((place or 0 for place in places), default=len(lab.steps))):
+        return
+    playable = replace(lab, steps=lab.steps[:count])
     try:
-        lab = read_lab(folder)
-        if not has_solution(folder):
-            yield from _run_setups(lab)
-        elif needs_server(solution := read_solution(folder), lab.requires):
-            yield Note(NEEDS_SERVER, False)
-            yield from _run_setups(lab)
+        if solution is None:
+            yield from _without_solution(playable, NOT_PLAYED, NO_SOLUTION)
+        elif needs_server(solution, lab.requires):
+            yield from _without_solution(playable, NEEDS_SERVER, RUNS_PROGRAM)
         else:
-            yield from _play(lab, solution)
+            yield from _with_solution(playable, solution, is_whole=not places)
+    except ScriptFailed as error:  # of the initial objects, or of the first step's set-up
+        is_setup = str(error).startswith(LESSON)
+        yield _setup_note(error, 0) if is_setup else Note.failed(str(error))
+
+
+def _playable_solution(folder: Path, problems: Problems) -> Script | None:
+    """Return the solution up to its first error, and add its errors to `problems`."""
+    if not has_solution(folder):
+        return None
+    try:
+        return read_solution(folder)
     except BadLab as error:
-        yield from (Note(str(problem)) for problem in error.problems)
-    except ScriptFailed as error:
-        yield Note(str(error))
+        problems += error.problems
+        return _solution_before(folder, error.line)
 
 
-def prove_preparation(folder: Path) -> Iterator[Note]:
+def _solution_before(folder: Path, line: int) -> Script:
+    try:
+        return read_solution(folder, line - 1)
+    except BadLab:  # the file itself cannot be read
+        return Script(SOLUTION)
+
+
+def _solution_step(folder: Path, lab: Lab, line: int) -> int | None:
+    """Return the index of the step to which a line of the solution belongs."""
+    try:
+        lines = text_of(folder / SOLUTION).splitlines()[: line - 1]
+    except BadLab:
+        return None
+    moves = [Exchange(0, each[2:].rstrip(), [], []) for each in lines if re.match(r"> (next|open)\b", each)]
+    marker = Exchange(line, "settle", [], [])
+    shares = commands_of_steps(lab, Script(SOLUTION, 1, (*moves, marker)))
+    place = next(index for index, commands in enumerate(shares) if marker in commands)
+    return min(place, len(lab.steps) - 1) if lab.steps else None
+
+
+def _with_solution(lab: Lab, solution: Script, *, is_whole: bool) -> Iterator[Note]:
+    is_proven = is_whole
+    with create_cluster(lab) as cluster, closing(Player(lab, cluster)) as player:
+        for note in StepProofs(player, solution, is_whole=is_whole).notes():
+            is_proven &= note.result is None or note.result.state is State.PROVEN
+            yield note
+    if lab.prepares and is_proven:
+        yield from _prove_preparation(lab, solution)
+
+
+def _prove_preparation(lab: Lab, solution: Script) -> Iterator[Note]:
     """Yield the problem that a preparation would have in a cluster with another seed and name."""
-    lab = read_lab(folder)
     yield Note(f"playing it again with the seed {OTHER_SEED}, because the lab sets 'prepare'", False)
+    place = 0
     try:
         with create_cluster(lab, OTHER_NAME, OTHER_SEED) as cluster, closing(Player(lab, cluster)) as player:
-            for _ in completed_steps(player, read_solution(folder)):
+            for _ in completed_steps(player, solution):
                 player.workstation().end_bash()
+                place = min(place + 1, len(lab.steps) - 1)
     except ScriptFailed as error:
-        yield Note(f"{error}\n    {PORTABLE}")
+        yield Note.failed(f"{error}\n    {PORTABLE}", NOT_PORTABLE, step=place)
 
 
 def commands_of_steps(lab: Lab, script: Script) -> list[list[Exchange]]:
@@ -119,47 +181,25 @@ def _answer_of(player: Player, line: int) -> Any:
     session.lock_predictions()
     if isinstance(step, Observe) and (truth := step.question.known(session.cel_context(place, session.cluster_view))):
         return truth.value
-    if not has_passed(session.run.steps[step.id]):
+    if not has_passed(session.run.steps[step.id]) and not isinstance(step, Predict):
         problem = f"{SOLUTION}:{line}: the solution does not pass the step “{step.title}”"
         raise ScriptFailed("\n    ".join([problem, *reasons(session, place)]))
     return session.run.steps[step.id]["given"]
 
 
-def _play(lab: Lab, script: Script) -> Iterator[Note]:
-    with create_cluster(lab) as cluster, closing(Player(lab, cluster)) as player:
-        shown, incidents = None, IncidentLog(player)
-        for exchange in script.commands:
-            if (place := player.session.run.step) != shown:
-                shown = place
-                yield Note(f"playing step {place + 1} of {len(lab.steps)}: {lab.steps[place].title}", False)
-            incidents.sample()
-            result = player.execute(exchange)
-            try:
-                expect(SOLUTION, exchange, result, player.known, WORDS)
-            except ScriptFailed as error:
-                is_judged = result.status and exchange.command.split()[0] in ("next", "answer")
-                yield Note("\n    ".join([str(error), *(reasons(player.session, place) if is_judged else ())]))
-                return
-        yield from _omissions(player, script.commands[-1].line if script.commands else 1)
-        yield from (Note(warning, False) for warning in incidents.warnings())
-
-
-def _omissions(player: Player, last_line: int) -> Iterator[Note]:
-    session = player.session
-    session.judge()
-    session.lock_predictions()
-    for place, step in enumerate(player.lab.steps):
-        record, line = session.record(step), step.line_of("title")
-        if record is None:
-            yield Note(f"{SOLUTION}:{last_line}: the solution ends before the step “{step.title}” ({LESSON}:{line})")
-            return
-        if step.worth and not has_passed(session.run.steps[step.id]):
-            problem = f"the solution does not pass the step “{step.title}”"
-        elif isinstance(step, Predict) and record.truth is None:
-            problem = f"the run never shows the answer to the prediction “{step.title}”"
+def _without_solution(lab: Lab, text: str, message: Phrase) -> Iterator[Note]:
+    yield Note(text, False)
+    for place, step in enumerate(lab.steps):
+        if step.worth:
+            yield Note.not_proven("", LESSON, step.line_of("title"), message, step=place)
         else:
-            continue
-        yield Note("\n    ".join([f"{LESSON}:{line}: {problem}", *reasons(session, place)]))
+            yield Note.proven(LESSON, step.line_of("title"), place)
+    if any(step.setup for step in lab.steps):
+        yield from _run_setups(lab)
+
+
+def _setup_note(error: ScriptFailed, place: int) -> Note:
+    return Note.failed(str(error), SETUP_FAILED.format(problem=command_message(str(error))), step=place)
 
 
 def _run_setups(lab: Lab) -> Iterator[Note]:
@@ -176,4 +216,4 @@ def _run_setups(lab: Lab) -> Iterator[Note]:
                 if has_tasks and NEEDS_TASKS.search(str(error)):
                     yield Note(f"this set-up fails if a student skips the earlier tasks: {error}", False)
                 else:
-                    yield Note(str(error))
+                    yield _setup_note(error, place)

@@ -16,7 +16,8 @@ from core.teaching.drills.script import SCRIPTS
 from core.teaching.drills.setup import set_up
 from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.exercise_format.model.requirements import needs_server
-from core.teaching.scripts.jobs import JobFailed, Note, call
+from core.teaching.scripts.jobs import JobFailed, call
+from core.teaching.scripts.proof import Note
 from core.teaching.scripts.virtual_cluster import START
 
 PROGRESS = "mutant "

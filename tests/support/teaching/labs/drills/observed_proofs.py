@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from core.teaching.drills import proofs
-from core.teaching.scripts.jobs import Note
+from core.teaching.scripts.proof import Note
 from tests.support.simulator.engine.resync import observing_resyncs, take_missing_wake_ups
 
 

@@ -9,7 +9,7 @@ from core.simulator.jobs.client import JobClient
 from core.teaching.drills.proofs import NOT_PROVEN
 from core.teaching.exercise_format.loading.loader import lab_name
 from core.teaching.exercise_format.loading.registry import DRILLS, outage_names
-from core.teaching.scripts.jobs import Note
+from core.teaching.scripts.proof import Note
 from tests.support.teaching.labs.drills import observed_proofs
 
 FOLDERS = sorted(path for path in DRILLS.iterdir() if path.is_dir())

@@ -1,0 +1,56 @@
+"""The one proof of a lab, a drill or a demo. The editor, uploads and `lab check` all start it here."""
+
+from collections.abc import Callable, Iterator
+from pathlib import Path
+
+from django.utils.module_loading import import_string
+
+from core.lib.language import phrase
+from core.simulator.jobs.client import JobClient
+from core.simulator.jobs.kinds import PROOFS_CPU_MAX
+from core.simulator.jobs.protocol import JobCanceled, JobFailed, JobRefused, JobStalled
+from core.teaching.authoring.check import check_of, lab_notes
+from core.teaching.exercise_format.loading.loader import CARD, read_leniently
+from core.teaching.kinds import paths_of
+from core.teaching.parsing.problems import Problems
+from core.teaching.scripts.proof import Note, Proof
+
+KIND = "proofs"  # of the job for which somebody waits
+STOPPED = f"the run crashed or used more than {PROOFS_CPU_MAX} s of processor time; shorten its `run` commands"
+TOO_COSTLY = phrase("The proof has crashed, or needs too much processor time. Shorten the waits in the solution.")
+
+
+def is_script(path: Path) -> bool:
+    """Return whether a path names a demo script instead of a lab's folder."""
+    return path.suffix.lower() == ".txt" and not path.is_dir()
+
+
+def proof_notes(path: Path, client: JobClient) -> Iterator[Note]:
+    """Yield the notes of the proof of a folder or a demo script. Raises JobStalled, JobRefused or JobCanceled."""
+    try:
+        if is_script(path):
+            prove_script = import_string(paths_of("script_proof")["demo"])
+            yield from client.results(lambda: (prove_script, path.resolve()))
+        elif lab := read_leniently(path, Problems()):
+            yield from check_of(lab).play(path, client)
+        else:
+            yield from lab_notes(path, client)
+    except JobStalled, JobRefused, JobCanceled:
+        raise
+    except JobFailed:
+        yield Note.failed(f"{path.name if is_script(path) else CARD}:1: {STOPPED}", TOO_COSTLY)
+
+
+def has_stopped(proof: Proof) -> bool:
+    """Return whether the job of a proof has ended early."""
+    return any(TOO_COSTLY in result.messages for result in proof.results)
+
+
+def prove_exercise(path: Path, client: JobClient, on_result: Callable[[int], object] = lambda count: None) -> Proof:
+    """Like `proof_notes`, but collect them. `on_result` gets the number of results so far."""
+    notes: list[Note] = []
+    for note in proof_notes(path, client):
+        if note.result or note.is_problem:
+            notes.append(note)
+            on_result(len(notes))
+    return Proof.of(notes)
