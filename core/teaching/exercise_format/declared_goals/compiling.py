@@ -137,6 +137,8 @@ class _Compiler:
         def is_own(obj: Access) -> str:
             return f"{obj.child('metadata', 'labels', SERVICE_LABEL)} == {literal(name)}"
 
+        if self.goal.once and (self.goal.of or self.goal.port is not None):
+            raise self.goal.wrong("'of' and 'port' test only the present; remove them or this field", "once")
         if self.goal.once:
             return self._written(
                 slices, ANY, lambda obj: all_of(is_own(obj), number_condition(states.ready_endpoints(obj), count))
@@ -144,8 +146,16 @@ class _Compiler:
         each = Access("s")
         own = self._in_namespace(slices, each)
         label = f"{each.child('metadata', 'labels', SERVICE_LABEL).optional}.orValue('') == {literal(name)}"
-        total = f"objects.endpointslices.filter(s, {all_of(own, label)}).map(s, {states.ready_endpoints(each)}).sum()"
-        return all_of(self._some(kind, name, lambda _: ""), number_condition(total, count))
+        found = f"objects.endpointslices.filter(s, {all_of(own, label)})"
+        total = f"{found}.map(s, {states.ready_endpoints(each)}).sum()"
+        tests = [self._some(kind, name, lambda _: ""), number_condition(total, count)]
+        if self.goal.port is not None:
+            tests.append(f"{found}.exists(s, s.ports.exists(p, p.port == {self.goal.port}))")
+        if self.goal.of:
+            workload = self._kind(self.goal.of, "of")
+            self._require(workload, (*states.WORKLOADS, "Pod"), "of")
+            tests.append(f"{found}.all(s, {states.has_only_pods_of(each, workload.name, self.goal.of.name)})")
+        return all_of(*tests)
 
     def _outcome(self, kind: ObjectKind) -> str:
         self._require(kind, ("Job", "CronJob", "Pod"))

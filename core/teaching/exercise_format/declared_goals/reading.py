@@ -12,7 +12,7 @@ OPTIONS = {
     "ready": ("replicas", "has"),
     "exists": ("has",),
     "absent": ("has",),
-    "endpoints": ("count",),
+    "endpoints": ("count", "of", "port"),
     "running": (),
     "stopped": (),
     "completed": ("has",),
@@ -46,6 +46,8 @@ class DeclaredGoal:
     replicas: str = ""
     count: str = ""
     by: Subject | None = None
+    of: Subject | None = None
+    port: int | None = None
     once: bool = False
     namespace: str = ""
     place: str = field(default="", compare=False)
@@ -67,7 +69,7 @@ def read_declared(fields: Fields) -> DeclaredGoal:
     verb, *others = filter(fields.has, OPTIONS)
     if others:
         raise fields.wrong(f"a goal cannot have both {verb!r} and {others[0]!r}; write two goals", others[0])
-    for name in ("has", "replicas", "count", "by"):
+    for name in ("has", "replicas", "count", "by", "of", "port"):
         if fields.has(name) and name not in OPTIONS[verb]:
             verbs = ", ".join(repr(each) for each, options in OPTIONS.items() if name in options)
             raise fields.wrong(f"{verb!r} takes no {name!r}, which belongs to {verbs}", name)
@@ -80,6 +82,8 @@ def read_declared(fields: Fields) -> DeclaredGoal:
         replicas=_count(fields, "replicas"),
         count=_count(fields, "count"),
         by=_object(fields, "by") if verb == "uses" else None,
+        of=_object(fields, "of") if fields.has("of") else None,
+        port=fields.take("port", int) if fields.has("port") else None,
         once=fields.take("once", bool, False),
         namespace=read_namespace(fields),
         place=fields.place,

@@ -70,9 +70,13 @@ def sentence_of(goal: DeclaredGoal, *, hides_values: bool, manifests: Sequence[O
     if hides_values and goal.verb in ON_COMPONENTS:
         return COMPONENTS_AS_REQUIRED  # the component is the cause that such a step hides
     words = _words(goal.by or goal.subject, manifests)
-    if hides_values and (goal.has or goal.by or goal.replicas or goal.count):
+    if hides_values and (goal.has or goal.by or goal.replicas or goal.count or goal.of or goal.port):
         return AS_REQUIRED.format(**words)
     sentence = _statement(goal, words, manifests)
+    if goal.of:
+        sentence = phrase("{goal}, only from the {kind} {name}", goal=sentence, **_words(goal.of, manifests))
+    if goal.port is not None:
+        sentence = phrase("{goal}, on the target port {number}", goal=sentence, number=goal.port)
     if goal.has and (present := ", ".join(_settings(goal.has))):
         sentence = phrase("{goal}, with {fields}", goal=sentence, fields=present)
     if missing := ", ".join(_missing(goal.has)):

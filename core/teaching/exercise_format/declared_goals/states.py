@@ -39,6 +39,14 @@ def ready_endpoints(endpoint_slice: Access) -> str:
     return f"({endpoints} == null ? 0 : {endpoint_slice}.endpoints.filter(e, e.conditions.?ready.orValue(true)).size())"
 
 
+def has_only_pods_of(endpoint_slice: Access, kind: str, name: str) -> str:
+    """Require that each ready endpoint is a Pod of a workload, or the Pod of that name."""
+    is_own = text_condition("p.metadata.name", name) if kind == "Pod" else owned(Access("p"), kind, name)
+    has_pod = f"objects.pods.exists(p, p.metadata.uid == e.targetRef.uid && {is_own})"
+    each = f"{endpoint_slice}.endpoints.all(e, !e.conditions.?ready.orValue(true) || {has_pod})"
+    return any_of(f"{ready_endpoints(endpoint_slice)} == 0", each)
+
+
 def ended(kind: str, obj: Access, outcome: str) -> str:
     """Require that a Job or a Pod has `completed` or `failed`."""
     if kind == "Pod":
