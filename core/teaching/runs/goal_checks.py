@@ -125,12 +125,13 @@ def evaluate(state: Checkpoint, goals: list[CheckedGoal], files: Tree, earned: R
         cluster.play(SETTLE)
         cluster.reset_workstation(files)
         tester = CommandTester(cluster, "default", cluster.cluster.signing_key)
-        problems = {goal.key: _problem(tester, goal) for goal in goals}
+        problems = {goal.key: problem_of(tester, goal) for goal in goals}
     result: RecordFields = {"reasons": {key: [not problem, problem] for key, problem in problems.items()}}
     return result if any(problems.values()) else result | earned
 
 
-def _problem(tester: CommandTester, goal: CheckedGoal) -> str:
+def problem_of(tester: CommandTester, goal: CheckedGoal) -> str:
+    """Return why a command goal is not met, or an empty string."""
     if goal.request and not goal.sender and (not tester.start_client() or tester.cluster.shell(WAIT_FOR_CLIENT).status):
         return NO_CLIENT
     if (wrong := tester.wrong_result(goal)) is None:
