@@ -10,6 +10,7 @@ from typing import Any
 from core.browser import jobs, saves
 from core.browser.loop import host
 from core.simulator.jobs.client import JobClient
+from core.teaching.authoring.solution_file import SOLUTION, has_solution
 from core.teaching.authoring.solutions import proofs as labs
 from core.teaching.demos.jobs import KIND, play_script
 from core.teaching.drills import proofs as drills
@@ -73,10 +74,10 @@ def prove(path: Path) -> Iterator[Note]:
             yield from drills.prove_repair(path, seed)
     elif lab.experiment:
         yield from game_days.prove(path, SEED, most=1)
-    elif labs.has_solution(path):
+    elif has_solution(path):
         yield from map(_as_strict, labs.prove(path))
     else:
-        yield Note(f"it has no {labs.SOLUTION}")
+        yield Note(f"it has no {SOLUTION}")
 
 
 def _as_strict(note: Note) -> Note:

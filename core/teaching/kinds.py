@@ -22,13 +22,13 @@ KINDS = (
 
 @dataclass(frozen=True, slots=True)
 class Kind:
-    """The parts of a kind. Each is optional; without `format`, `result`, `page` or `check`, it behaves like a lab.
+    """The parts of a kind. Each is optional; without `format`, `result`, `page`, `check` or `proof`, it behaves like a lab.
 
     format     a subclass of `loading.format.Format`: its steps, files and built-in catalog
     result     a subclass of `runs.result.Result`: how a stored run counts, and what it hides
     page       a subclass of `pages.page.Page`: how a run starts, and its column on the lab page
-    check      a subclass of `authoring.check.Check`: what `lab check` and an upload run
-    script_proof   for an exercise that is one file: a function that takes its path, and yields the notes of its proof
+    check      a subclass of `authoring.check.Check`: how an upload is started once
+    proof      a function that takes the exercise's path and a `JobClient`, and yields the notes of its proof
     activity   a subclass of `runs.activities.Activity`, if a class can assign it
     urls       a module with `urlpatterns`, each with a policy (`core.web.common.policies`)
     practice   a function that takes a request, and returns more context for the page that lists the drills
@@ -40,7 +40,7 @@ class Kind:
     result: str = ""
     page: str = ""
     check: str = ""
-    script_proof: str = ""
+    proof: str = ""
     activity: str = ""
     urls: str = ""
     practice: str = ""

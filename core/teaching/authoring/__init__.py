@@ -2,9 +2,9 @@
 
     checking, concepts              the errors that `lab check` and an upload report
     proving                         the proof of any exercise, which the editor, uploads and `lab check` share
-    check                           the checks that run an exercise, which depend on its kind
+    check                           starting an upload once, which depends on its kind
     mistakes                        the step of each error, and its wording for the editor
-    solutions/                      playing a `solution.txt`
+    solution_file, solutions/       reading and playing a `solution.txt`
     uploads, unzipping              installing the labs of a zip file
 
 Start with: `checking.py`.

@@ -1,18 +1,14 @@
-"""The checks that run an exercise. A kind of exercise can replace them with a subclass."""
+"""Starts an uploaded exercise once. A kind of exercise can replace them with a subclass."""
 
-from collections.abc import Iterator
-from pathlib import Path
 from typing import ClassVar
 
 from django.db import transaction
 
 from core.models.turns import turn
 from core.simulator.engine.creation import clusters
-from core.simulator.jobs.client import JobClient
 from core.teaching.exercise_format.loading.loader import CARD
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.kinds import part_of
-from core.teaching.scripts.proof import Note
 from core.web.dashboard import gallery
 
 
@@ -32,17 +28,6 @@ class Check:
             except clusters.BadCluster as error:
                 return f"{CARD}: {error}"
         return ""
-
-    def play(self, folder: Path, client: JobClient) -> Iterator[Note]:
-        """Yield the progress and the results of the proof. Raises JobFailed."""
-        return lab_notes(folder, client)
-
-
-def lab_notes(folder: Path, client: JobClient) -> Iterator[Note]:
-    """Run the proof of a lab as a job. It also reports the mistakes of a folder that cannot be read."""
-    from core.teaching.authoring.solutions import proofs  # it imports the shell, which would delay the start
-
-    return client.results(lambda: (proofs.prove, folder.resolve()))
 
 
 def check_of(lab: Lab) -> Check:

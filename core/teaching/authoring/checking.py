@@ -10,6 +10,7 @@ from core.lib.kube.node_pools import addon_objects, is_pool
 from core.lib.kube.objects import clone
 from core.simulator.engine.creation.node_pools import first_pools
 from core.teaching.authoring.check import check_of
+from core.teaching.authoring.solution_file import SOLUTION, has_solution, read_solution
 from core.teaching.authoring.static_checks import static_problems
 from core.teaching.exercise_format.loading.loader import CARD, read_leniently
 from core.teaching.exercise_format.loading.registry import CATALOGUE
@@ -45,10 +46,8 @@ def is_built_in(folder: Path) -> bool:
 
 
 def _check_solution(folder: Path, lab: Lab) -> None:
-    from core.teaching.authoring.solutions import proofs  # it imports the shell, which would delay the start
-
-    if not proofs.has_solution(folder) or needs_server(proofs.read_solution(folder), lab.requires):
-        raise BadLab(CARD, 1, f"'prepare' needs a {proofs.SOLUTION} that runs no program from 'requires'")
+    if not has_solution(folder) or needs_server(read_solution(folder), lab.requires):
+        raise BadLab(CARD, 1, f"'prepare' needs a {SOLUTION} that runs no program from 'requires'")
 
 
 def _rejections(folder: Path, lab: Lab) -> Iterator[BadLab]:

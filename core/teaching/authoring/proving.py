@@ -9,9 +9,8 @@ from core.lib.language import phrase
 from core.simulator.jobs.client import JobClient
 from core.simulator.jobs.kinds import PROOFS_CPU_MAX
 from core.simulator.jobs.protocol import JobCanceled, JobFailed, JobRefused, JobStalled
-from core.teaching.authoring.check import check_of, lab_notes
 from core.teaching.exercise_format.loading.loader import CARD, read_leniently
-from core.teaching.kinds import paths_of
+from core.teaching.kinds import LAB, paths_of
 from core.teaching.parsing.problems import Problems
 from core.teaching.scripts.proof import Note, Proof
 
@@ -28,17 +27,26 @@ def is_script(path: Path) -> bool:
 def proof_notes(path: Path, client: JobClient) -> Iterator[Note]:
     """Yield the notes of the proof of a folder or a demo script. Raises JobStalled, JobRefused or JobCanceled."""
     try:
-        if is_script(path):
-            prove_script = import_string(paths_of("script_proof")["demo"])
-            yield from client.results(lambda: (prove_script, path.resolve()))
-        elif lab := read_leniently(path, Problems()):
-            yield from check_of(lab).play(path, client)
-        else:
-            yield from lab_notes(path, client)
+        proof = paths_of("proof").get(_kind_of(path))
+        yield from (import_string(proof) if proof else _lab_notes)(path, client)
     except JobStalled, JobRefused, JobCanceled:
         raise
     except JobFailed:
         yield Note.failed(f"{path.name if is_script(path) else CARD}:1: {STOPPED}", TOO_COSTLY)
+
+
+def _kind_of(path: Path) -> str:
+    """A folder that cannot be read counts as a lab, whose proof reports its mistakes."""
+    if is_script(path):
+        return "demo"
+    lab = read_leniently(path, Problems())
+    return lab.kind if lab else LAB.name
+
+
+def _lab_notes(folder: Path, client: JobClient) -> Iterator[Note]:
+    from core.teaching.authoring.solutions import proofs  # it imports the shell, which would delay the start
+
+    return client.results(lambda: (proofs.prove, folder.resolve()))
 
 
 def has_stopped(proof: Proof) -> bool:

@@ -22,6 +22,6 @@ from core.teaching.kinds import Kind
 KIND = Kind(
     "demo",
     result="core.teaching.demos.kind.DemoRules",
-    script_proof="core.teaching.demos.proofs.prove",
+    proof="core.teaching.demos.proofs.proof_notes",
     urls="core.teaching.demos.urls",
 )

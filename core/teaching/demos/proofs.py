@@ -1,10 +1,11 @@
-"""Proves a demo by playing its scenes. Run `prove` as a job."""
+"""Proves a demo by playing its scenes."""
 
 import re
 from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 
+from core.simulator.jobs.client import JobClient
 from core.teaching.authoring.mistakes import reworded
 from core.teaching.demos.script import Script, normalized, parse_script
 from core.teaching.demos.script_registry import load_script
@@ -14,6 +15,11 @@ from core.teaching.scripts.proof import Note, command_message, split_place
 from core.teaching.scripts.virtual_cluster import ScriptFailed
 
 SCENE = re.compile(r"(?:scene (\d+): )?(.*)", re.DOTALL)
+
+
+def proof_notes(path: Path, client: JobClient) -> Iterator[Note]:
+    """Run `prove` as a job. Raises JobFailed."""
+    return client.results(lambda: (prove, path.resolve()))
 
 
 def prove(path: Path) -> Iterator[Note]:

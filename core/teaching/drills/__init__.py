@@ -37,6 +37,7 @@ KIND = Kind(
     result="core.teaching.drills.kind.DrillRules",
     page="core.teaching.drills.kind.DrillPage",
     check="core.teaching.drills.kind.DrillCheck",
+    proof="core.teaching.drills.jobs.proof_notes",
     activity="core.teaching.drills.activity.DrillActivity",
     urls="core.teaching.drills.urls",
     warm_up="core.teaching.drills.warm_up.warm_up",

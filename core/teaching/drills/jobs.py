@@ -37,15 +37,26 @@ def judge(state: Checkpoint, expectations: verdict.Expectations, work_max: float
     return result[0]
 
 
-def proof_notes(folder: Path, seed: int, client: JobClient) -> Iterator[Note]:
-    """Like `prove`, for any client. Raises JobFailed."""
+def proof_notes(folder: Path, client: JobClient) -> Iterator[Note]:
+    """Prove the seeds of `drill check`, up to the first that has a problem. Omit the transcript. Raises JobFailed."""
+    for seed in proofs.seeds_to_prove(folder, proofs.SEEDS):
+        has_problem = False
+        for note in _notes_of(folder, seed, client):
+            has_problem |= note.is_problem
+            if note.is_problem or note.result:
+                yield note
+        if has_problem:
+            return
+
+
+def _notes_of(folder: Path, seed: int, client: JobClient) -> Iterator[Note]:
     return client.results(lambda: (proofs.prove, folder.resolve(), seed))
 
 
 def prove(folder: Path, seed: int) -> Iterator[Note]:
     """Yield the problems of one variant of a drill, and the transcript of its proofs. Raises JobStalled."""
     try:
-        yield from proof_notes(folder, seed, JobClient("proofs"))
+        yield from _notes_of(folder, seed, JobClient("proofs"))
     except JobStalled:
         raise
     except JobFailed:

@@ -1,7 +1,5 @@
 """The page, the result and the checks that `KIND` registers for drills."""
 
-from collections.abc import Iterator
-from pathlib import Path
 from typing import Any
 
 from django.db.models import QuerySet
@@ -12,13 +10,11 @@ from core.models import LabRun
 from core.models.cluster_ownership import is_for_students
 from core.models.prepared import prepared
 from core.simulator.engine.clock import WallClock
-from core.simulator.jobs.client import JobClient
 from core.teaching.authoring.check import Check
 from core.teaching.drills import jobs, page, views
 from core.teaching.drills.drill_lab import DrillLab
 from core.teaching.drills.exam_column import correction_of, flagged_tasks
 from core.teaching.drills.outage_debrief import compare
-from core.teaching.drills.proofs import SEEDS, seeds_to_prove
 from core.teaching.drills.results import is_drill, result_of
 from core.teaching.drills.session import UNAVAILABLE, DrillSession
 from core.teaching.drills.steps import Cause, Repair
@@ -32,7 +28,6 @@ from core.teaching.runs.lab_run import LabSession
 from core.teaching.runs.records import Record
 from core.teaching.runs.result import Result, Status
 from core.teaching.scripts import checks
-from core.teaching.scripts.proof import Note
 from core.web.common import hooks
 
 
@@ -138,14 +133,3 @@ class DrillCheck(Check):
         except jobs.JobFailed as error:
             return str(error)
         return ""
-
-    def play(self, folder: Path, client: JobClient) -> Iterator[Note]:
-        """Prove the seeds of `drill check`, up to the first one that has a problem."""
-        for seed in seeds_to_prove(folder, SEEDS):
-            has_problem = False
-            for note in jobs.proof_notes(folder, seed, client):
-                has_problem |= note.is_problem
-                if note.is_problem or note.result:  # only `drill check --verbose` prints the transcript
-                    yield note
-            if has_problem:
-                return

@@ -19,7 +19,7 @@ KIND = Kind(
     "game-day",
     format="core.teaching.game_days.format.GameDayFormat",
     page="core.teaching.game_days.kind.GameDayPage",
-    check="core.teaching.game_days.kind.GameDayCheck",
+    proof="core.teaching.game_days.kind.proof_notes",
     activity="core.teaching.game_days.activity.GameDayActivity",
     urls="core.teaching.game_days.urls",
     practice="core.teaching.game_days.views.list_context",

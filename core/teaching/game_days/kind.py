@@ -8,7 +8,6 @@ from django.http import HttpRequest, HttpResponse
 
 from core.lib.language import phrase
 from core.simulator.jobs.client import JobClient
-from core.teaching.authoring.check import Check
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.game_days import page, views
 from core.teaching.game_days.own_application import page as application_page
@@ -38,9 +37,6 @@ class GameDayPage(Page):
         return page.panel_of(session)
 
 
-class GameDayCheck(Check):
-    """`drill check` proves the designs."""
-
-    def play(self, folder: Path, client: JobClient) -> Iterator[Note]:
-        """Refer to the command that plays a game day."""
-        yield Note.not_proven("not played; `drill check` plays the designs of a game day", "", 1, NOT_PLAYED)
+def proof_notes(folder: Path, client: JobClient) -> Iterator[Note]:
+    """Refer to the command that plays a game day."""
+    yield Note.not_proven("not played; `drill check` plays the designs of a game day", "", 1, NOT_PLAYED)

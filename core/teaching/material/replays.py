@@ -9,8 +9,8 @@ from typing import NamedTuple
 from core.linux.kernel.inodes import Tree
 from core.models import Cluster
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint, put, take
+from core.teaching.authoring.solution_file import SOLUTION
 from core.teaching.authoring.solutions.player import SEED, Player, create_objects, play_setup
-from core.teaching.authoring.solutions.proofs import SOLUTION
 from core.teaching.demos.script import read_script as read_demo
 from core.teaching.demos.virtual import VirtualDemo
 from core.teaching.drills.drill_lab import DrillLab

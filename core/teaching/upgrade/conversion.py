@@ -12,8 +12,8 @@ from pathlib import Path
 
 from core.lib.releases import is_at_least
 from core.simulator.engine.files import normalize_text
+from core.teaching.authoring.solution_file import SOLUTION
 from core.teaching.authoring.solutions.player import COMMANDS
-from core.teaching.authoring.solutions.proofs import SOLUTION
 from core.teaching.catalog import CATALOG
 from core.teaching.drills.reading import DrillFormat
 from core.teaching.drills.script import SCRIPTS

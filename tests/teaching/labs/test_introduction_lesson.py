@@ -10,7 +10,7 @@ from django.urls import reverse
 
 from core.analysis.by_hand import preview
 from core.analysis.by_hand.patterns import matching_action
-from core.teaching.authoring.solutions.proofs import read_solution
+from core.teaching.authoring.solution_file import read_solution
 from core.teaching.exercise_format.loading.registry import lab_named
 from core.teaching.labs.views import column
 from core.teaching.parsing.commands import commands_in

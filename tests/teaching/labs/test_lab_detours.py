@@ -6,7 +6,7 @@ from random import Random
 
 import pytest
 
-from core.teaching.authoring.solutions.proofs import read_solution
+from core.teaching.authoring.solution_file import read_solution
 from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.runs import prepared_state
 from core.teaching.scripts.virtual_cluster import START

@@ -12,9 +12,9 @@ from core.kubernetes.apiserver.access import tokens
 from core.linux.kernel.inodes import FILE, Inode
 from core.models import Assignment, AssignmentWork, Cluster, ClusterObject, HomeFile, JournalEntry, LabRun, Revision
 from core.simulator.engine.history import checkpoints
-from core.teaching.authoring.check import check_of
 from core.teaching.authoring.checking import check_lab
 from core.teaching.authoring.solutions import preparation
+from core.teaching.authoring.solutions.proofs import prove
 from core.teaching.authoring.solutions.replay import replay
 from core.teaching.classes.submissions.answer_regrading import judged_records
 from core.teaching.exercise_format.answer_types import BadAnswer
@@ -402,7 +402,7 @@ def test_assignment_can_refuse_and_shows_supplied_steps(home, queue, settings, t
 
 def test_check_needs_a_solution_for_any_seed(home):
     folder = write(home, FIND.replace("[scheduler]", "[controller-manager, scheduler]"))
-    (problem,) = (note.text for note in check_of(lab_named("mine")).play(folder) if note.is_problem)
+    (problem,) = (note.text for note in prove(folder) if note.is_problem)
     assert "any seed" in problem
     (folder / "solution.txt").unlink()
     assert "'prepare' needs a solution.txt" in str(check_lab(folder)[1][0])
@@ -531,7 +531,7 @@ def test_file_from_an_earlier_run_earns_nothing(client, home, settings, tmp_path
 
 def test_check_finds_a_step_that_needs_the_shell_of_an_earlier_one(home):
     folder = write(home, PAUSE, CREATE, Pause="> pause scheduler\n> name=made", Create="> kubectl create cm $name")
-    (problem,) = (note.text for note in check_of(lab_named("mine")).play(folder) if note.is_problem)
+    (problem,) = (note.text for note in prove(folder) if note.is_problem)
     assert "a new shell in each step" in problem
 
 

@@ -16,7 +16,7 @@ from core.journal.traffic import recent_in, window_of
 from core.lib.kube.failed_calls import Cause, FailedCall
 from core.models import Cluster
 from core.simulator.engine.clock import WallClock
-from core.teaching.authoring.solutions.proofs import read_solution
+from core.teaching.authoring.solution_file import read_solution
 from core.teaching.exercise_format.broken_references import KINDS
 from core.web.dashboard.application.document import Query, document_of
 from core.web.dashboard.outlook import report_of

@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.teaching.authoring.solutions.proofs import read_solution
+from core.teaching.authoring.solution_file import read_solution
 from core.teaching.exercise_format.loading.loader import lab_name
 from core.teaching.exercise_format.loading.registry import builtin_folders
 from core.teaching.runs.untested import experiment_of, untested_predictions

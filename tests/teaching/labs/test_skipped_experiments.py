@@ -8,7 +8,7 @@ from contextlib import suppress
 import pytest
 
 from core.teaching.authoring.predictions import prediction_warnings
-from core.teaching.authoring.solutions.proofs import read_solution
+from core.teaching.authoring.solution_file import read_solution
 from core.teaching.exercise_format.loading.registry import builtin_folders
 from core.teaching.exercise_format.steps import Predict
 from core.teaching.runs.untested import experiment_of, untested_predictions

@@ -6,7 +6,8 @@ import shutil
 import pytest
 from django.core.management import CommandError, call_command
 
-from core.teaching.authoring.solutions.proofs import prove, read_solution
+from core.teaching.authoring.solution_file import read_solution
+from core.teaching.authoring.solutions.proofs import prove
 from core.teaching.exercise_format.loading.registry import CATALOGUE
 from tests.support.teaching.labs.solved_lab import LESSON, SOLUTION, write_lab
 

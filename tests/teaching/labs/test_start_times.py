@@ -4,8 +4,9 @@ from contextlib import closing
 
 import pytest
 
+from core.teaching.authoring.solution_file import read_solution
 from core.teaching.authoring.solutions import player
-from core.teaching.authoring.solutions.proofs import completed_steps, read_solution
+from core.teaching.authoring.solutions.proofs import completed_steps
 from core.teaching.scripts.virtual_cluster import START
 from tests.support.soak import sweep
 from tests.support.teaching.labs.catalog import CATALOGUE, shared_lab

@@ -10,6 +10,7 @@ from typing import Any
 from core.lib.language import Phrase, phrase
 from core.teaching.authoring.checking import check_lab, is_built_in
 from core.teaching.authoring.mistakes import lesson_step, mistake_note, unfinished_steps
+from core.teaching.authoring.solution_file import SOLUTION, has_solution, read_solution
 from core.teaching.authoring.solutions.player import Player, create_cluster
 from core.teaching.authoring.solutions.reasons import reasons
 from core.teaching.authoring.solutions.step_proofs import NO_SOLUTION, SETUP_FAILED, StepProofs
@@ -17,16 +18,15 @@ from core.teaching.exercise_format.loading.loader import LESSON
 from core.teaching.exercise_format.model.lab import Lab, find_step
 from core.teaching.exercise_format.model.requirements import needs_server
 from core.teaching.exercise_format.steps import ActStep, Observe, Predict
-from core.teaching.parsing.fields import find_file, text_of
+from core.teaching.parsing.fields import text_of
 from core.teaching.parsing.problems import BadLab, Problems
 from core.teaching.parsing.translations import FILES
 from core.teaching.runs.records import has_passed
 from core.teaching.scripts.proof import Note, State, command_message
 from core.teaching.scripts.scenario import Exchange
-from core.teaching.scripts.script import Script, read_script
+from core.teaching.scripts.script import Script
 from core.teaching.scripts.virtual_cluster import ScriptFailed
 
-SOLUTION = "solution.txt"
 OTHER_SEED, OTHER_NAME = 2, "another-cluster"
 NOT_PLAYED = f"not played, because it has no {SOLUTION}"
 NEEDS_SERVER = f"not played, because {SOLUTION} needs a running server; try it in the terminal"
@@ -39,22 +39,6 @@ NOT_PORTABLE = phrase(
     "The solution does not work in another student’s cluster, so Do it for me would fail. "
     "Use no generated name, and no variable of an earlier step."
 )
-
-
-def has_solution(folder: Path) -> bool:
-    """Return whether a lab's folder has a solution."""
-    return find_file(folder, SOLUTION).exists()
-
-
-def read_solution(folder: Path, end: int | None = None) -> Script:
-    """Parse the solution of a lab, or its first `end` lines. Raises BadLab."""
-    text = "\n".join(line.rstrip() for line in text_of(folder / SOLUTION).splitlines()[:end])
-    script, problems = read_script(SOLUTION, text), Problems()
-    for number, line in enumerate(text.splitlines(), 1):
-        if re.match(r">\S", line):
-            problems.append(BadLab(SOLUTION, number, "a command must start with `>` and a space"))
-    problems.raise_any()
-    return script
 
 
 def prove(folder: Path) -> Iterator[Note]:

@@ -10,8 +10,9 @@ from core.linux.kernel.inodes import Tree
 from core.models import Cluster, Fault, JournalEntry
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint, put, take
 from core.simulator.jobs.runner import copy_name
+from core.teaching.authoring.solution_file import read_solution
 from core.teaching.authoring.solutions.player import FOREVER, NODES_READY, READING, Player, play_setup
-from core.teaching.authoring.solutions.proofs import commands_of_steps, completed_steps, read_solution
+from core.teaching.authoring.solutions.proofs import commands_of_steps, completed_steps
 from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.exercise_format.model.step import StepStatus
 from core.teaching.exercise_format.steps import ActStep

@@ -9,8 +9,8 @@ from dataclasses import replace
 from pathlib import Path
 
 from core.lib.language import noted
+from core.teaching.authoring.solution_file import has_solution, read_solution
 from core.teaching.authoring.solutions.player import WORDS, Player, create_cluster
-from core.teaching.authoring.solutions.proofs import has_solution, read_solution
 from core.teaching.classes.waivers.class_content import NEEDS_KIT, NO_CLASS, ClassContent
 from core.teaching.classes.waivers.failures import Failure, Outcome, impossible
 from core.teaching.exercise_format.loading.loader import LESSON, read_lab

@@ -10,7 +10,7 @@ from unicodedata import normalize
 
 from core.lib.language import tr
 from core.lib.releases import CURRENT_RELEASE
-from core.teaching.authoring.solutions.proofs import SOLUTION
+from core.teaching.authoring.solution_file import SOLUTION
 from core.teaching.exercise_format.answer_types import key_of
 from core.teaching.exercise_format.loading.loader import CARD, LESSON
 from core.teaching.history_scripts.capture import Capture

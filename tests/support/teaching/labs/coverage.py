@@ -8,7 +8,7 @@ from functools import cache
 
 from django.utils import translation
 
-from core.teaching.authoring.solutions.proofs import read_solution
+from core.teaching.authoring.solution_file import read_solution
 from core.teaching.exercise_format.loading.registry import current_folders, lab_named
 from core.teaching.exercise_format.loading.translatable import texts_of
 from core.teaching.exercise_format.model.lab import find_step

@@ -9,8 +9,8 @@ from unittest.mock import patch
 from core.lib.language import translate_noted
 from core.linux.kernel.encoding import from_text
 from core.linux.kernel.inodes import FILE, Inode
+from core.teaching.authoring.solution_file import read_solution
 from core.teaching.authoring.solutions.player import Player, create_cluster
-from core.teaching.authoring.solutions.proofs import read_solution
 from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.exercise_format.model.lab import find_step
 from core.teaching.labs import step_state
