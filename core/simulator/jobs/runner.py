@@ -17,7 +17,7 @@ from core.lib.kube.requests import ADMIN, Request
 from core.models import Cluster, JournalEntry, Prediction
 from core.simulator.engine.clock import ManualClock, WallClock
 from core.simulator.engine.injection import chaos, node_drain
-from core.simulator.engine.injection.dispatch import DRAIN, NODE
+from core.simulator.engine.injection.dispatch import DRAIN, NODE, STOP
 from core.simulator.engine.lifecycle import checkpoint
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.engine.loop.drive import Driver
@@ -74,6 +74,8 @@ class Runner:
 
     def act(self, verb: str, *ends: str) -> str:
         """Apply a fault verb. Raises NothingToDo or UnknownTarget."""
+        if verb == DRAIN and STOP in ends:
+            return node_drain.stop_drain(self.host.server, ends[0].removeprefix(NODE))
         if verb == DRAIN:
             return node_drain.drain(self.host.server, ends[0].removeprefix(NODE))
         return act(self.cluster, verb, *ends, now=self.clock.now).message

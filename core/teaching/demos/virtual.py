@@ -12,8 +12,6 @@ from core.lib.kube.requests import ADMIN
 from core.models import Cluster, DemoRun
 from core.simulator.engine.creation import clusters
 from core.simulator.engine.history import checkpoints
-from core.simulator.engine.injection.dispatch import DRAIN, NODE, STOP
-from core.simulator.engine.injection.node_drain import stop_drain
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint, put_back, take
 from core.simulator.jobs.runner import Runner
 from core.teaching.demos.playback import Playback
@@ -67,12 +65,6 @@ class DemoCluster(VirtualCluster):
         batcher = Batcher(host.server, self.clock.wall, 0.0, run_until=lambda time: self._run(time - self.now()))
         self._resources.callback(batcher.close)
         return Client(Entry(host.server, batcher, host.cluster, 0.0, True), ADMIN)
-
-    def act(self, verb: str, *ends: str) -> str:
-        """Apply a fault verb. As on a live cluster, `drain NODE stop` cancels a drain."""
-        if verb == DRAIN and STOP in ends:
-            return stop_drain(self.host.server, ends[0].removeprefix(NODE), "")
-        return super().act(verb, *ends)
 
     def pace(self, speed: float) -> None:
         """Set the virtual seconds that pass in a second of the demo."""

@@ -10,34 +10,26 @@ from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
-from core.journal.fault_verbs import FAULT_VERBS, UNDO
-from core.lib.impairments import IMPAIRMENTS
 from core.lib.kube.aliases import aliases_of
 from core.lib.kube.bootstraptokens import SIGNATURE
-from core.lib.kube.controlplane import KUBE_PROXY, with_static_pods
 from core.lib.kube.manifests import manifest_of, merge_patch, template_of
-from core.lib.kube.node_pools import FIRST_MACHINES, NODE_POOLS, POOL_FAULTS, machines_in
+from core.lib.kube.node_pools import FIRST_MACHINES, NODE_POOLS, machines_in
 from core.lib.kube.objects import Obj, controller_of, is_deleting
 from core.lib.kube.resources import REGISTRY, Resource
 from core.lib.kube.storage import PROVISIONED_BY
 from core.linux.network.objects import ListedObjects
-from core.models import DISABLED, LOAD, PARTITION, SHORTAGE, Fault, ProxyMode, State
+from core.models import ProxyMode
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.engine.lifecycle.shape import workers_with_range
-from core.simulator.faults.stacked_etcd import implied
 from core.teaching.drills.guard_rails import SCALED, is_rolled_out, pod_spec, pods_of, reference
 from core.teaching.drills.reading import WORKERS_MAX
 from core.teaching.drills.setup import DERIVED, IN_EVERY_NAMESPACE, NODES_READY
 from core.teaching.exercise_format.model.lab import Beginning
+from core.teaching.history_scripts.faults import STOPS_API, fault_commands
+from core.teaching.history_scripts.timeline import NOTICE_SECONDS, run
 from core.teaching.scripts.virtual_cluster import VirtualCluster
 
 WORKER = re.compile(r"node/worker-(\d+)")
-STOPS: dict[str, tuple[str, str]] = {
-    FAULT_VERBS[verb].starts: (verb, FAULT_VERBS[verb].undo) for verb in ("kill", "pause")
-}
-FAULTS = {kind: UNDO[kind].undo for kind in (PARTITION, SHORTAGE, LOAD)}
-"""The kind of a fault, which is also its verb, and the verb that ends it."""
-STOPS_API = re.compile(r"\w+ (etcd|apiserver|node/control-plane)\b")
 LAST_KINDS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Job", "CronJob", "Pod")
 CLUSTER_INFO = "configmap/cluster-info -n kube-public"  # has the CA, which differs between clusters
 AUTHORITY = "AUTHORITY_OF_THE_CLUSTER"  # stands for that CA, in Base64
@@ -45,8 +37,6 @@ AUTHORITY_DATA = re.compile(r"certificate-authority-data: ([A-Za-z0-9+/=]+)")
 READ_AUTHORITY = (
     f"kubectl get {CLUSTER_INFO} -o jsonpath={{.data.kubeconfig}} | sed -n 's/.*certificate-authority-data: //p'"
 )
-NOTICE_SECONDS = 60  # until the cluster has noticed a silent node
-NOTICED = f"run {NOTICE_SECONDS}s"
 
 
 @dataclass(slots=True)
@@ -65,14 +55,6 @@ class Capture:
     options: dict[str, Any] = field(default_factory=dict)
     added_machines: list[str] = field(default_factory=list)
     omitted: list[str] = field(default_factory=list)  # what the description lacks, as sentences
-
-
-class FaultCommand(NamedTuple):
-    """The commands that start and end an active fault, and the time at which it started. Not all can be ended."""
-
-    inject: str
-    repair: str
-    since: float
 
 
 class Differences(NamedTuple):
@@ -282,38 +264,5 @@ def _add_faults(found: Capture, cluster: VirtualCluster, replacements: list[str]
     found.setup += (fault.inject for fault in faults if not fault.repair)
     lines = [fault.inject for fault in faults if fault.repair]
     found.setup += [line for line in lines if not STOPS_API.match(line)]
-    found.setup += [*replacements, *filter(STOPS_API.match, lines), *[NOTICED] * bool(lines)]
+    found.setup += [*replacements, *filter(STOPS_API.match, lines), *[run(NOTICE_SECONDS)] * bool(lines)]
     found.repair[:0] = [fault.repair for fault in faults if fault.repair]
-
-
-def fault_commands(cluster: VirtualCluster) -> Iterator[FaultCommand]:
-    """Yield the commands of the active faults."""
-    row = cluster.cluster
-    members = row.members.values_list("name", "state")
-    states = [
-        *((name, state, cluster.now() - NOTICE_SECONDS) for name, state in members),  # a member stores no time
-        *row.components.values_list("target", "state", "since"),
-    ]
-    stopped = [(target, state, since) for target, state, since in states if state in STOPS]
-    with_machine = {each for target, _, _ in stopped for each in with_static_pods(target)[1:] if row.is_kubeadm}
-    for target, state, since in stopped:
-        follows_pod = row.is_kubeadm and target.startswith(KUBE_PROXY) and state == State.STOPPED
-        if target not in with_machine and not follows_pod:
-            inject, repair = STOPS[state]
-            yield FaultCommand(f"{inject} {target}", f"{repair} {target}", since)
-    with_nodes = implied(row.pk) if row.is_kubeadm else {}
-    for fault in Fault.open(row.pk).filter(kind__in=FAULTS):
-        if (fault.kind, fault.target, fault.peer) in with_nodes:
-            continue
-        peer = "" if fault.kind == LOAD else f" {fault.peer}"
-        repair = f"{FAULTS[fault.kind]} {fault.target}{peer}"
-        yield FaultCommand(f"{fault.kind} {fault.target} {fault.peer}", repair, fault.since)
-    for fault in Fault.open(row.pk).filter(kind=DISABLED):
-        yield FaultCommand(f"disable {fault.target}", f"enable {fault.target}", fault.since)
-    for fault in Fault.open(row.pk).filter(kind__in=IMPAIRMENTS, settings__isnull=True):  # no verb takes settings
-        impairment = IMPAIRMENTS[fault.kind]
-        argument = f"{fault.peer} {impairment.format(fault.amount)}".strip()
-        inject = f"{impairment.verb} {fault.target} {argument}".strip()
-        yield FaultCommand(inject, f"clear {fault.target} {impairment.clear_argument(argument)}", fault.since)
-    for fault in Fault.open(row.pk).filter(kind__in=POOL_FAULTS):  # a learner cannot repair the cloud
-        yield FaultCommand(f"{fault.kind} {fault.target} {fault.peer}".strip(), "", fault.since)

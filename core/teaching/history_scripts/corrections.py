@@ -4,7 +4,7 @@ import re
 
 from core.lib.language import tr
 from core.teaching.demos.playback import Playback
-from core.teaching.history_scripts.demo_text import Scene
+from core.teaching.history_scripts.scenes import Scene
 from core.teaching.scripts.comparison import STATUS
 from core.terminal.workstation.command_results import KUBECTL_ERROR
 

@@ -27,12 +27,13 @@ from core.teaching.demos.script import Script, read_script
 from core.teaching.demos.virtual import SCENES_MAX, DemoFailed, VirtualDemo
 from core.teaching.history_scripts.capture import Capture, capture
 from core.teaching.history_scripts.corrections import correct, has_failed
-from core.teaching.history_scripts.demo_text import Scene, join_assignments, script_text
+from core.teaching.history_scripts.demo_actions import add_names_and_waits, demo_actions, with_other_writes
+from core.teaching.history_scripts.demo_names import inline_variables
+from core.teaching.history_scripts.demo_text import join_assignments, script_text
 from core.teaching.history_scripts.differences import Changes, changes_of, unrepeated
 from core.teaching.history_scripts.exercise_placeholders import with_placeholders
 from core.teaching.history_scripts.logged_values import logged_values
-from core.teaching.history_scripts.names import inline_variables
-from core.teaching.history_scripts.scenes import add_names_and_waits, steps_of
+from core.teaching.history_scripts.scenes import Scene
 from core.teaching.parsing.fields import BYTES_MAX, BadLab
 from core.teaching.placeholders import Placeholders
 from core.teaching.scripts.virtual_cluster import VirtualCluster
@@ -70,29 +71,32 @@ def run_job(
 
 
 def _script(cluster: Cluster, commands: list[UserCommand]) -> str:
-    steps = steps_of(cluster, commands)
-    scenes = [step.scene for step in steps]
-    _shorten(scenes, SCENES_MAX)
-    past = rewound(cluster, steps[0].time)
+    actions = demo_actions(cluster, commands)
+    _included([action.scene for action in actions])  # there may be nothing to repeat
+    began = actions[0].time
+    past = rewound(cluster, began)
     with VirtualCluster.restore(past.checkpoint) as then:
         then.run(START_SECONDS if past.disks is None else 0)
         start = capture(take(then.cluster, now=then.now()))
         uncaptured = _uncaptured(then.cluster, start)
-    scenes[0].before[:0] = [*start.setup, "settle"] if start.setup else []
-    while len(script_text(start, scenes, []).encode()) > SIZE_MAX and len(_included(scenes)) > 1:
-        _shorten(scenes, -1)
+    actions[0].scene.before[:0] = [*start.setup, "settle"] if start.setup else []
     placeholders = _placeholders(cluster, start, commands)
     hide = placeholders.text
     start.objects, lost = with_placeholders(start.objects, placeholders)
-    for scene in scenes:
+    for scene in (action.scene for action in actions):
         scene.command, *scene.before = map(hide, [scene.command, *scene.before])
-    variables = add_names_and_waits(cluster, steps)  # only now, because a name can be part of a Secret value
+    actions = with_other_writes(cluster, actions, placeholders)
+    scenes = [action.scene for action in actions]
+    _shorten(scenes, SCENES_MAX)
+    while len(script_text(start, scenes, []).encode()) > SIZE_MAX and len(_included(scenes)) > 1:
+        _shorten(scenes, -1)
+    variables = add_names_and_waits(cluster, actions)  # only now, because a name can be part of a Secret value
     scenes = list(join_assignments(scenes))
     replay = None
     while replay is None:
         replay = _play(start, scenes)
     scenes = _simplified(start, scenes, variables, replay)
-    missing = (*uncaptured, *unrepeated(changes_of(cluster, steps[0].time), replay.changes, hide))
+    missing = (*uncaptured, *unrepeated(changes_of(cluster, began), replay.changes, hide))
     keys = [hide(key.removeprefix("/registry/")) for key in missing]
     notes = [tr("a change to {object} that no scene repeats", object=key) for key in keys]
     return script_text(start, scenes, [*_notes_on_commands(scenes, commands), *notes, *map(hide, lost)])

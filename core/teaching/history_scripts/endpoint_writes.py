@@ -6,7 +6,7 @@ from core.analysis.by_hand.model import Verb
 from core.lib.kube.objects import Obj, controller_of, key_of, labels_of
 from core.lib.kube.services import target_pod
 from core.lib.kube.wellknown import SERVICE_NAME
-from core.teaching.history_scripts.pod_names import PodNames
+from core.teaching.history_scripts.shell_names import ShellNames
 
 
 def is_managed_slice(obj: Obj) -> bool:
@@ -14,7 +14,7 @@ def is_managed_slice(obj: Obj) -> bool:
     return obj["kind"] == "EndpointSlice" and (controller_of(obj) or {}).get("kind") == "Service"
 
 
-def endpoint_commands(shown: Obj, before: Obj | None, after: Obj, names: PodNames) -> Iterator[str]:
+def endpoint_commands(shown: Obj, before: Obj | None, after: Obj, names: ShellNames) -> Iterator[str]:
     """Yield the actions of the controller's role. `shown` is the slice with placeholders."""
     service = f"{key_of(shown).namespace}/{labels_of(shown).get(SERVICE_NAME)}"
     old, new = _readiness(before) if before else {}, _readiness(after)

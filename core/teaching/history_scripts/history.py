@@ -1,6 +1,6 @@
-"""Reads the part of a cluster's history that a link repeats. It runs before the job, whose checkpoint has no history.
+"""Reads the writes and faults of a cluster. For a link, it runs before the job, whose checkpoint has no history.
 
-That part starts with the first fault since the cluster last had none. A link describes the objects as they were then.
+A link repeats what happened from the first fault since the cluster last had none, and has the objects as they were then.
 """
 
 from collections.abc import Iterable, Iterator
@@ -20,7 +20,7 @@ from core.journal.fault_verbs import UNDO
 from core.lib.kube.controlplane import KUBE_PROXY
 from core.lib.kube.objects import Obj, is_deleting
 from core.lib.kube.pods import is_finished, is_ready
-from core.lib.kube.resources import CHATTER
+from core.lib.kube.resources import CHATTER, WORKLOADS
 from core.lib.kube.times import parse_timestamp
 from core.lib.kube.wellknown import IP_ADDRESSES
 from core.models import Cluster, Fault, JournalEntry, Revision, State
@@ -60,6 +60,13 @@ class FaultEvent(NamedTuple):
     time: float
     event: Intervened
     effects: tuple[Effect, ...]
+
+
+class ChangeTimes(NamedTuple):
+    """The sorted cluster times at which Pods came or had to go, and at which any Pod or workload changed."""
+
+    of_pods: list[float]
+    of_workloads: list[float]
 
 
 @dataclass(frozen=True, slots=True)
@@ -103,6 +110,26 @@ def read_history(cluster: Cluster, revision: int, now: float) -> History:
         faults=faults,
         is_cut=is_cut,
     )
+
+
+def writes_after(cluster: Cluster, revision: int) -> list[Write]:
+    """Return the newest ROWS_MAX writes of users after a revision, without the cluster's credentials."""
+    rows = Revision.objects.filter(cluster=cluster, revision__lte=cluster.revision)
+    return _writes(rows, BY_USER & Q(revision__gt=revision))
+
+
+def last_write(cluster: Cluster, revision: int) -> int:
+    """Return the newest stored revision up to this one. A restore skips numbers."""
+    return _newest_revision(Revision.objects.filter(cluster=cluster, revision__lte=revision))
+
+
+def change_times(cluster: Cluster, revision: int) -> ChangeTimes:
+    """Return when the components have acted after a revision."""
+    rows = Revision.objects.filter(cluster=cluster, revision__gt=revision).order_by("time")
+    pods = Q(resource="pods") & (Q(version=1) | Q(value__contains='"DisruptionTarget"'))
+    scaled = Q(resource__in=WORKLOADS, actor__endswith=":horizontal-pod-autoscaler")
+    workloads = Q(resource__in=(*WORKLOADS, "pods")) & ~SENT_FROM_OUTSIDE
+    return ChangeTimes(*(list(rows.filter(each).values_list("time", flat=True)) for each in (pods | scaled, workloads)))
 
 
 def deletion_time(obj: Obj) -> float:

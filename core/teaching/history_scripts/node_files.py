@@ -11,12 +11,13 @@ from core.kubernetes.runtime.node_edits import edits_on, is_same
 from core.kubernetes.runtime.records import FileEdit
 from core.linux.kernel.encoding import to_text
 from core.linux.kernel.inodes import FILE
-from core.models import Component
+from core.models import Cluster, Component
 from core.simulator.engine.nodes.disks import load_disk
 from core.teaching.history_scripts.timeline import Step
 from core.teaching.scripts.virtual_cluster import VirtualCluster
 
 EFFECT_SECONDS = 2  # an edit comes this much earlier, so that it stops its component before a `kill` could
+CLOCK_ERROR = 1e-3  # seconds by which the clock of a node can differ
 STOPS_API = re.compile(r"apiserver|etcd")
 UNITS = {
     "kubelet": ("kubelet", re.compile(r"kubelet")),
@@ -36,9 +37,15 @@ def net_edits(cluster: VirtualCluster) -> Iterator[tuple[str, FileEdit]]:
         yield from ((node, edit) for edit in by_path.values() if not is_same(edit.before, edit.after))
 
 
+def edits_between(cluster: Cluster, node: str, start: float, end: float) -> list[FileEdit]:
+    """Return the edits that a node has recorded between two cluster times."""
+    edits = edits_on(load_disk(cluster.pk, node)).files
+    return [edit for edit in edits if start - CLOCK_ERROR <= edit.time <= end + CLOCK_ERROR]
+
+
 def edit_step(cluster: VirtualCluster, node: str, edit: FileEdit) -> Step | None:
     """Return the step that repeats an edit, or None if a link cannot have it."""
-    command = _command(edit)
+    command = edit_command(edit)
     if not command:
         return None
     lines = [f"sudo {command}"]
@@ -50,7 +57,8 @@ def edit_step(cluster: VirtualCluster, node: str, edit: FileEdit) -> Step | None
     return Step(edit.time - EFFECT_SECONDS, commands, stops_api=bool(STOPS_API.search(edit.path)))
 
 
-def _command(edit: FileEdit) -> str:
+def edit_command(edit: FileEdit) -> str:
+    """Return the command that makes an edit on its node, or nothing if a script cannot have it."""
     path = shlex.quote(to_text(edit.path))
     versions = [each for each in (edit.before, edit.after) if each]
     if not SETTINGS.match(edit.path) or any(each.kind != FILE for each in versions):

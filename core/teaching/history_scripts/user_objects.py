@@ -1,18 +1,19 @@
 """Tells the objects and fields that a user wrote from those that the cluster added."""
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator, Mapping
 from itertools import chain
+from typing import Self
 
 from core.lib.chaos_mesh import kinds as chaos_mesh
 from core.lib.kube import bootstraptokens
 from core.lib.kube.manifests import manifest_of
 from core.lib.kube.objects import Obj, annotations_of, clone, labels_of
 from core.lib.kube.pods import node_of
-from core.lib.kube.resources import LEASES
+from core.lib.kube.resources import LEASES, Resource
 from core.lib.kube.storage import BOUND_BY_CONTROLLER
 from core.teaching.drills.setup import DERIVED
 from core.teaching.history_scripts import capture
-from core.teaching.history_scripts.history import History
+from core.teaching.history_scripts.history import History, Write
 from core.teaching.scripts.virtual_cluster import VirtualCluster
 
 HELM_RELEASE = "helm.sh/release.v1"
@@ -25,12 +26,16 @@ USUALLY_DERIVED = DERIVED - {"Namespace"} | {"Node"}
 class UserObjects:
     """Reads the authors from the history. For an older object, `managedFields` shows that a client wrote it."""
 
-    def __init__(self, cluster: VirtualCluster, history: History) -> None:
-        self.resources = cluster.look().registry.by_name
+    def __init__(self, resources: Mapping[str, Resource], writes: Collection[Write] = ()) -> None:
+        self.resources = resources
         self._with_status = {row.kind for row in self.resources.values() if "status" in row.subresources}
-        writes = [*history.earlier_writes, *history.writes]
         self._created = {uid_of(each.obj): each.obj for each in writes if each.before is None}
         self._changed = {uid_of(each.obj) for each in writes}
+
+    @classmethod
+    def of(cls, cluster: VirtualCluster, history: History) -> Self:
+        """Read the resources of a cluster, and all writes of its history."""
+        return cls(cluster.look().registry.by_name, [*history.earlier_writes, *history.writes])
 
     def without_owner(self, cluster: VirtualCluster) -> dict[str, Obj]:
         """Return the objects that no controller has created, including the built-in ones."""

@@ -13,9 +13,10 @@ from core.simulator.engine.injection.node_drain import DRAIN
 from core.teaching.history_scripts.capture import argument_of, quoted_json
 from core.teaching.history_scripts.endpoint_writes import endpoint_commands, is_managed_slice
 from core.teaching.history_scripts.history import History, Write
-from core.teaching.history_scripts.pod_names import PodNames
+from core.teaching.history_scripts.shell_names import ShellNames
 from core.teaching.history_scripts.timeline import Step
 from core.teaching.history_scripts.user_objects import UserObjects, is_generated_secret, is_of_chaos_mesh, owners_of
+from core.teaching.history_scripts.yaml_text import as_yaml
 
 METADATA_FIELDS = ("name", "namespace", "labels", "annotations", "finalizers", "ownerReferences")
 OF_DEPENDENT = ("generateName", "labels", "ownerReferences")
@@ -45,9 +46,15 @@ def create_command(manifest: Obj) -> str:
 
 
 class WriteCommands:
-    """`shown` returns an object with placeholders, or None if the filter cannot read it."""
+    """`shown` returns an object with placeholders, or None if the filter cannot read it.
 
-    def __init__(self, objects: UserObjects, names: PodNames, shown: Callable[[Obj], Obj | None]) -> None:
+    With `is_readable`, a new object is a manifest of several lines, and the cluster allocates the address of a Service.
+    """
+
+    def __init__(
+        self, objects: UserObjects, names: ShellNames, shown: Callable[[Obj], Obj | None], *, is_readable: bool = False
+    ) -> None:
+        self._is_readable = is_readable
         self._objects = objects
         self._names = names
         self._shown = shown
@@ -83,8 +90,12 @@ class WriteCommands:
         manifest = self._objects.manifest(obj)
         if owners_of(obj):  # its owner's selector needs all labels
             manifest["metadata"] |= {name: value for name, value in obj["metadata"].items() if name in OF_DEPENDENT}
-        if shown := self._shown(manifest):
-            yield create_command(shown)
+        if self._is_readable and obj["kind"] == "Service":
+            manifest = manifest_of(manifest)
+        if not (shown := self._shown(manifest)):
+            return
+        is_plain = self._is_readable and not owners_of(obj)
+        yield f"kubectl apply -f -\n{as_yaml(shown).rstrip()}" if is_plain else create_command(shown)
 
     def _delete(self, before: Obj, after: Obj | None) -> Iterator[str]:
         if not (shown := self._shown(writable(before))):

@@ -32,7 +32,7 @@ from core.teaching.history_scripts.faults import POD, fault_steps
 from core.teaching.history_scripts.history import History, creation_time, deletion_time
 from core.teaching.history_scripts.node_files import edit_step, net_edits
 from core.teaching.history_scripts.original import StoppedCluster
-from core.teaching.history_scripts.pod_names import PodNames
+from core.teaching.history_scripts.shell_names import ShellNames
 from core.teaching.history_scripts.timeline import Step, with_waits
 from core.teaching.history_scripts.user_objects import HELM_RELEASE, UserObjects, is_of_chaos_mesh, uid_of
 from core.teaching.history_scripts.writes import WriteCommands, create_command, is_repeated, writable
@@ -99,7 +99,7 @@ class Draft:
 
 def draft_of(cluster: StoppedCluster, history: History, view: str = "", values: Iterable[Value] = ()) -> Draft:
     """`values` are confidential, beside those in the objects that the link has. Raises BadCluster."""
-    found, past, objects = capture.shape_of(cluster), cluster.at_start(history), UserObjects(cluster, history)
+    found, past, objects = capture.shape_of(cluster), cluster.at_start(history), UserObjects.of(cluster, history)
     if found.has_node_aliases:
         raise BadCluster(HAS_ALIASES)
     limits.check_workers(found.workers)
@@ -129,7 +129,7 @@ def draft_of(cluster: StoppedCluster, history: History, view: str = "", values: 
     for built_in, now in changed:
         if now is None or (now := draft.shown(now)):
             draft.commands.append(capture.change_command(built_in, now))
-    names = PodNames(pods, placeholders.text)
+    names = ShellNames(pods, placeholders.text)
     steps = list(_file_steps(draft, cluster))
     steps += (_with_names(step, names, placeholders) for step in faults)
     steps += _chaos_mesh_steps(draft, cluster, experiments)
@@ -145,7 +145,7 @@ def draft_of(cluster: StoppedCluster, history: History, view: str = "", values: 
     return draft
 
 
-def _with_names(step: Step, names: PodNames, placeholders: Placeholders) -> Step:
+def _with_names(step: Step, names: ShellNames, placeholders: Placeholders) -> Step:
     """`POD` has one group, so every second part of a split command is the key of a Pod."""
     parts = enumerate(POD.split(step.commands[0]))
     command = "".join(names.mark_key(part) if number % 2 else placeholders.text(part) for number, part in parts)

@@ -65,7 +65,7 @@ def copy_of(original: Original, view: str = "", values: Collection[Value] = ()) 
     try:
         with StoppedCluster.restore(state) as cluster:
             draft = draft_of(cluster, history, view, values)
-            objects, seen = UserObjects(cluster, history), _view_of(cluster)
+            objects, seen = UserObjects.of(cluster, history), _view_of(cluster)
             problems, contents = _problems_of(seen), contents_of(cluster, seen, objects, draft.scope)
         failing = {key for key, problem in problems.items() if problem.warn_at <= state.time}
         result, _ = metered(TRIAL_WORK, _try, draft, failing, objects)

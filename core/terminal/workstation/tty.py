@@ -238,7 +238,7 @@ class Tty:
             text = self._take_line(remote.place, is_continuation=is_continuation, expands=remote.expands)
             remote.remember(text, is_continuation=is_continuation)
             self._watched.read_line(text, remote.place, is_continuation=is_continuation)
-            if remote.is_container and not is_continuation:
+            if remote.is_container:
                 self._results.see_container_line(text)
             self._send(f"{text}\n")
         return RAW if remote.mode == Mode.BUSY else RemoteModeChanged(remote.mode)

@@ -114,7 +114,7 @@ def _require_own_role(visitor: Visitor, role: ManualRole) -> None:
 
 @contextmanager
 def _logged(view: ClusterView, action: Action, visitor: Visitor) -> Iterator[None]:
-    """Keep an instructor's action for *Save as demo*, unless it is refused."""
+    """Keep an instructor's action for the editor of exercises, unless it is refused."""
     if Permission.TEACH not in visitor.rights():
         yield
         return
@@ -123,7 +123,7 @@ def _logged(view: ClusterView, action: Action, visitor: Visitor) -> Iterator[Non
     with suppress(DatabaseError):  # the action has succeeded, and the script will list its change
         home = home_of_user(visitor.user)
         line_batches.store(home)  # the terminal's earlier lines come first
-        user_log.add(view.cluster.pk, home, entry)
+        user_log.add_card_entry(view.cluster.pk, home, entry)
 
 
 @contextmanager

@@ -24,7 +24,7 @@ from core.simulator.engine.lifecycle.checkpoint import take
 from core.simulator.engine.loop.drive import Driver
 from core.simulator.engine.loop.host import Host
 from core.simulator.faults import NothingToDo, UnknownTarget, act
-from core.teaching.history_scripts.scenes import steps_of
+from core.teaching.history_scripts.demo_actions import demo_actions
 from core.teaching.scripts.virtual_cluster import START, ScriptFailed, VirtualCluster
 from core.terminal.kubectl.manifest.resources import requests_for
 from tests.support.linux.programs.node.shell import on_node
@@ -160,7 +160,7 @@ def test_deleting_a_machine_journals_the_end_of_its_faults(world):
     change(world, 1, deleteMachines=["worker-1"])
     (last,) = newest(world.cluster.pk, [Intervened], 1)
     assert ("stopped", "node/worker-1", "", False) in [each[:4] for each in last.event.effects]
-    assert len(steps_of(world.cluster, [])) == 1, "a saved demo repeats only the user's fault"
+    assert len(demo_actions(world.cluster, [])) == 1, "a saved demo repeats only the user's fault"
 
 
 def test_a_draining_node_is_cordoned_again(world):

@@ -165,7 +165,8 @@ def test_typed_input_is_listed(client):
         shell.run("read NAME")
         enter(world, shell, "hunter-2", "echo end")
     response = save(client, world)
-    assert listed(response) == ["kubectl exec -it web -- sh", "touch /tmp/a", "echo …", "read NAME"]
+    assert listed(response) == ["read NAME"]
+    assert "| kubectl exec -i web -- sh\n" in response.text
     assert "hunter" not in response.text
 
 

@@ -16,7 +16,7 @@ from core.simulator.faults import act
 from core.teaching.demos import virtual
 from core.teaching.history_scripts import demo_job
 from core.teaching.history_scripts.capture import capture
-from core.teaching.history_scripts.scenes import INTERACTIVE
+from core.teaching.history_scripts.typed_commands import INTERACTIVE
 from core.terminal.workstation import user_log
 from core.terminal.workstation.home import home_of_user
 from tests.support.teaching.labs.saving_demos import enter, omissions, played, save, saved_in_this_process, wait
@@ -249,7 +249,9 @@ def test_log_has_the_files_that_a_command_reads(monkeypatch):
         shell.run("seq 50 > b; seq 50 > c")
         for line in ("sh a.sh", "ls *.txt", "ls b \\\nc"):
             shell.run(line)
-    assert [{path: bool(text) for path, text in row.files.items()} for row in UserCommand.objects.all()][-3:] == [
+    assert [{path: bool(text) for path, text in user_log.files_of(row).items()} for row in UserCommand.objects.all()][
+        -3:
+    ] == [
         {"a.sh": True, "prod/kustomization.yaml": True, "base/a.txt": True, "prod/.env": False},
         {"key.txt": False},
         {"b": True, "c": False},
@@ -261,7 +263,7 @@ def test_log_keeps_the_newest_commands(monkeypatch):
     with learner_at(World(members=1, workers=0)) as shell:
         shell.run("echo 1 > a.txt; echo 2 > .b.txt; printf '\\0' > c.txt; echo 3 > d")
         shell.run("ls . *.txt")
-    assert [row.files for row in UserCommand.objects.all()] == [{}, {"a.txt": "1\n", "c.txt": None}]
+    assert [user_log.files_of(row) for row in UserCommand.objects.all()] == [{}, {"a.txt": "1\n", "c.txt": None}]
     assert not StudentCommand.objects.exists()
 
 

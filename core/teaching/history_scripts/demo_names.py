@@ -5,13 +5,13 @@ from collections import Counter
 from collections.abc import Iterator, Mapping
 
 from core.analysis.readmodel.cluster_view import ClusterView
-from core.lib.kube.objects import controller_of
-from core.lib.kube.pods import node_of, workload_of
-from core.teaching.history_scripts.demo_text import Scene
+from core.lib.kube.objects import Obj, key_of, labels_of
+from core.lib.kube.pods import TEMPLATE_HASH, node_of, workload_of
+from core.teaching.history_scripts.generated_names import TOKEN, Field, generated_in, is_of_application, name_prefix
+from core.teaching.history_scripts.scenes import Scene
 
-TOKEN = re.compile(r"\w[\w.-]*")
-SCHEDULED_TIME = re.compile(r"(?<=-)\d{8}-$")  # in the names of a CronJob's Pods
 PODS = "objects.pods.filter(p, p.metadata.namespace == '{}' && p.metadata.name.startsWith('{}'))"
+SERVICES = "objects.services.filter(s, s.metadata.namespace == '{}' && s.metadata.name == '{}')"
 ROLES = {"leader": "LEADER", "follower": "A-FOLLOWER"}
 LETTERS = str.maketrans("0123456789", "abcdefghij")  # a variable's name has no digits
 
@@ -19,7 +19,7 @@ LETTERS = str.maketrans("0123456789", "abcdefghij")  # a variable's name has no 
 def replace_names(scene: Scene, view: ClusterView, variables: dict[str, str]) -> None:
     """Define a variable for each new name in the command. `variables` maps the names so far to their variables."""
     tokens = TOKEN.findall(scene.command)
-    for name, prefix, choices, placeholder in _candidates(view):
+    for name, prefix, choices, placeholder in _candidates(scene.command, view):
         if name in tokens and name not in variables:
             taken = [f"answers.{each}" for each in variables.values() if each.startswith(prefix)]
             if prefix == "mynode":
@@ -60,27 +60,31 @@ def _replace_uses(scenes: list[Scene], definition: str, pattern: re.Pattern[str]
         *scene.before, scene.command = (pattern.sub(lambda _: next(values), line) for line in lines)
 
 
-def _candidates(view: ClusterView) -> Iterator[tuple[str, str, str, str]]:
+def _candidates(command: str, view: ClusterView) -> Iterator[tuple[str, str, str, str]]:
     """Yield a name, the prefix of its variable, an expression for the names that can replace it, and any placeholder."""
     for member in view.status["etcd"]["members"]:
         if (role := member["role"]) in ROLES:
             yield member["name"], "mymember", f"members.filter(m, roles[m] == '{role}')", ROLES[role]
     replicas = Counter(map(workload_of, view.objects.all("pods")))  # a node matters most to its smallest workload
+    for pod in sorted(filter(is_of_application, view.objects.all("pods")), key=lambda pod: replicas[workload_of(pod)]):
+        yield node_of(pod), "mynode", f"{_pods_like(pod)}.map(p, p.spec.nodeName)", ""
     in_default = {("default", pod["metadata"].get("generateName")) for pod in view.objects.all("pods", "default")}
-    for pod in sorted(view.objects.all("pods"), key=lambda pod: replicas[workload_of(pod)]):
-        meta, owner = pod["metadata"], controller_of(pod) or {}
-        is_generated = "generateName" in meta and owner.get("kind") != "StatefulSet"
-        prefix = SCHEDULED_TIME.sub("", meta["generateName"]) if is_generated else meta["name"]
-        pods = PODS.format(meta["namespace"], prefix)
-        if is_generated:
-            is_only = in_default == {(meta["namespace"], meta["generateName"])}
-            yield meta["name"], "mypod", f"{pods}.map(p, p.metadata.name)", "A-POD" if is_only else ""
-        if meta["namespace"] != "kube-system" and owner.get("kind") != "DaemonSet":
-            yield node_of(pod), "mynode", f"{pods}.map(p, p.spec.nodeName)", ""
-            yield pod["status"].get("podIP", ""), "myip", f"{pods}.map(p, p.status.podIP)", ""
-    for service in view.objects.all("services"):
-        services = f"objects.services.filter(s, s.metadata.name == '{service['metadata']['name']}')"
-        if (address := service["spec"].get("clusterIP", "")) != "None":
-            yield address, "myip", f"{services}.map(s, s.spec.clusterIP)", ""
-        for index, port in enumerate(service["spec"].get("ports", ())):
-            yield str(port.get("nodePort", "")), "myport", f"{services}.map(s, s.spec.ports[{index}].nodePort)", ""
+    for text, field, obj, port in generated_in(command, view.objects).values():
+        match field:
+            case Field.POD_NAME:
+                is_only = in_default == {(key_of(obj).namespace, obj["metadata"]["generateName"])}
+                yield text, "mypod", f"{_pods_like(obj)}.map(p, p.metadata.name)", "A-POD" if is_only else ""
+            case Field.POD_IP:
+                yield text, "myip", f"{_pods_like(obj)}.map(p, p.status.podIP)", ""
+            case Field.CLUSTER_IP:
+                yield text, "myip", f"{SERVICES.format(*key_of(obj))}.map(s, s.spec.clusterIP)", ""
+            case Field.NODE_PORT:
+                yield text, "myport", f"{SERVICES.format(*key_of(obj))}.map(s, s.spec.ports[{port}].nodePort)", ""
+
+
+def _pods_like(pod: Obj) -> str:
+    """The hash of a Pod template differs if it has a placeholder, or the time of a restart."""
+    prefix = name_prefix(pod)
+    prefixes = dict.fromkeys([prefix, prefix.removesuffix(f"{labels_of(pod).get(TEMPLATE_HASH)}-")])
+    lists = [PODS.format(key_of(pod).namespace, each) for each in prefixes]
+    return f"({' + '.join(lists)})" if len(lists) > 1 else lists[0]
