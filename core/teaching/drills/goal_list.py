@@ -3,7 +3,7 @@
 import re
 from typing import NamedTuple
 
-from core.lib.language import marked, tr, translate_noted
+from core.lib.language import Phrase, marked, tr, translate_noted
 from core.teaching.drills.drill_lab import DrillLab
 from core.teaching.drills.goal_points import CHANGED_GOALS, CheckedGoals, Score
 from core.teaching.drills.goals import Goal
@@ -14,6 +14,7 @@ from core.teaching.exercise_format.model.step import StepStatus
 from core.teaching.goals.observations import is_about_status
 
 EXTRA_CHANGE = marked("It does not count, because of a change that the ticket does not need.")
+UNNAMED_GOAL = marked("A goal of the repair is not met.")
 NOT_LASTING = {
     "replaced": marked("It was met until the Pods were replaced."),
     "later": marked("It was met at first, but not some minutes later."),
@@ -72,10 +73,20 @@ def is_diagnosis_open(session: DrillSession) -> bool:
 
 def without_faulty_objects(state: GoalState, drill: DrillLab) -> GoalState:
     """Drop the reason of an unmet goal if it names an object that the diagnosis asks for."""
+    return state._replace(reason="") if _names_faulty_object(state.reason, drill) else state
+
+
+def unmet_text(session: DrillSession, goal: Goal) -> str:
+    """Return the `say` of a condition in the reader's language. A generated one must not give away the diagnosis."""
+    names_object = isinstance(goal.say, Phrase) and not goal.request
+    if names_object and is_diagnosis_open(session) and _names_faulty_object(goal.say, session.drill):
+        return tr(UNNAMED_GOAL)
+    return session.drill.lab.translations.say(goal.say)
+
+
+def _names_faulty_object(text: str, drill: DrillLab) -> bool:
     names = (each.partition(" -n ")[0].rpartition("/")[2] for each in drill.faulty_objects)
-    if any(re.search(rf"\b{re.escape(name)}\b", state.reason) for name in names):
-        return state._replace(reason="")
-    return state
+    return any(re.search(rf"\b{re.escape(name)}\b", text) for name in names)
 
 
 def _default_name(goal: Goal, number: int) -> str:
@@ -98,7 +109,7 @@ def _failed(session: DrillSession, goal: Goal, state: GoalState) -> GoalState:
 
 
 def _problem(session: DrillSession, goal: Goal, stage: str) -> str:
-    text = session.drill.lab.translations.say(goal.say)
+    text = unmet_text(session, goal)
     return f"{text} {tr(NOT_LASTING[stage])}" if stage in NOT_LASTING and session.drill.card.is_task else text
 
 

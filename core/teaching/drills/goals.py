@@ -1,14 +1,20 @@
 """What a repair must achieve: the fields of a drill's `repair` step."""
 
+from contextlib import suppress
 from dataclasses import dataclass, replace
 
+from core.lib.language import Phrase, phrase
 from core.teaching.drills.changes.entries import Entry, read_entries
 from core.teaching.drills.guard_rails import NAMES
 from core.teaching.drills.script import Script
 from core.teaching.exercise_format.access.comparison import ACCESS_KEYS, AccessGoal, read_access_goal
-from core.teaching.exercise_format.clauses import CommandGoal
+from core.teaching.exercise_format.clauses import UNCOMPILED, CommandGoal
+from core.teaching.exercise_format.declared_goals.compiling import DEFAULT_SCOPE, GoalScope, UndefinedKind, compile_goal
+from core.teaching.exercise_format.declared_goals.reading import OPTIONS, DeclaredGoal, read_declared
+from core.teaching.exercise_format.declared_goals.sentences import other_sentence, sentence_of
 from core.teaching.expressions.compiling import Expression
 from core.teaching.parsing.fields import Fields
+from core.teaching.parsing.problems import Problems
 from core.teaching.scripts.manual_roles import read_script_without_roles
 
 SECONDS_MAX = 1800
@@ -16,6 +22,9 @@ GOALS_MAX = 12
 CONDITIONS_MAX = 8  # under `and`
 NAME_MAX = 120  # characters
 POINTS_MAX = 20  # of one goal
+TYPES = (*OPTIONS, "request", "run", *ACCESS_KEYS, "that", "script")
+NOT_MET = phrase("This goal is not met: {goal}.")
+NO_HISTORY = "a check sees only the repaired cluster, so a drill cannot have {name!r}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,7 +32,7 @@ class Goal(CommandGoal):
     """Has one of `request`, `run`, `that`, `script` and `access`. `say` is what is still wrong if the goal is not met.
 
     A goal of a task earns `points`, but only if the goals at the indexes `needs` are met too.
-    `also` are its further conditions, each with a `say` of its own.
+    `also` are its further conditions, each with a `say` of its own. A `declared` goal is compiled to `that`.
     """
 
     that: Expression | None = None
@@ -33,6 +42,7 @@ class Goal(CommandGoal):
     name: str = ""
     also: tuple[Goal, ...] = ()
     access: AccessGoal | None = None
+    declared: DeclaredGoal | None = None
     changes: tuple[Entry, ...] = ()  # the goal fails if one of these objects has a change that is not allowed
 
     @property
@@ -117,15 +127,17 @@ def _goal(fields: Fields) -> Goal:
 
 
 def _condition(fields: Fields) -> Goal:
-    say = fields.take("say", str)
-    if sum(map(fields.has, ("request", "run", "that", "script", *ACCESS_KEYS))) != 1:
-        fields.report(
-            "a goal must have exactly one of 'request', 'run', 'that', 'script', 'connections', 'permissions' and 'routes'"
-        )
-        return Goal(say)
+    types = list(filter(fields.has, TYPES))
+    if len(types) != 1:
+        fields.report(f"a goal must have exactly one of: {', '.join(TYPES)}")
+        return Goal(fields.take("say", str, ""))
+    say = fields.take("say", str) if types[0] in ("that", "script") else fields.take("say", str, "")
+    if types[0] in OPTIONS:
+        return _declared(fields, say)
+    say = say or NOT_MET.format(goal=other_sentence(fields.found, hides_values=True))
     if fields.has("that"):
         goal = Goal(say, that=fields.expression("that"))
-    elif any(map(fields.has, ACCESS_KEYS)):
+    elif types[0] in ACCESS_KEYS:
         goal = Goal(say, access=read_access_goal(fields))
     elif fields.has("script"):
         script = read_script_without_roles(fields.place, fields.take("script", str), fields.line)
@@ -134,6 +146,37 @@ def _condition(fields: Fields) -> Goal:
         goal = Goal.read(say, fields)
     fields.end()
     return goal
+
+
+def _declared(fields: Fields, say: str) -> Goal:
+    goal = Goal(say, that=UNCOMPILED)
+    for name in filter(fields.has, ("once", "replaced")):
+        fields.report(NO_HISTORY.format(name=name), name)
+    with fields.collecting(), suppress(UndefinedKind):  # the drill's manifests can define it
+        goal = replace(goal, declared=read_declared(fields))
+        fields.end()
+        return _compiled(goal, DEFAULT_SCOPE)
+    return goal
+
+
+def with_scope(criteria: Criteria, scope: GoalScope, problems: Problems) -> Criteria:
+    """Compile the declared goals for the drill's namespace and manifests."""
+
+    def scoped(goal: Goal) -> Goal:
+        with problems.collecting():
+            goal = _compiled(goal, scope)
+        return replace(goal, also=tuple(map(scoped, goal.also)))
+
+    return replace(criteria, wants=tuple(map(scoped, criteria.wants)))
+
+
+def _compiled(goal: Goal, scope: GoalScope) -> Goal:
+    """Raises BadLab."""
+    if goal.declared is None:
+        return goal
+    sentence = sentence_of(goal.declared, hides_values=True, manifests=scope.manifests)
+    say = goal.say if goal.say and not isinstance(goal.say, Phrase) else NOT_MET.format(goal=sentence)
+    return replace(goal, say=say, that=compile_goal(goal.declared, scope))
 
 
 def _seconds(fields: Fields, name: str, default: float) -> float:

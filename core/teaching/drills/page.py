@@ -12,7 +12,13 @@ from core.teaching.drills import jobs, lost_checks
 from core.teaching.drills.debrief_focus import fault_presentation
 from core.teaching.drills.drill import DIFFICULTIES, DOMAINS
 from core.teaching.drills.exam_column import exam_context
-from core.teaching.drills.goal_list import goal_states, is_diagnosis_open, task_score, without_faulty_objects
+from core.teaching.drills.goal_list import (
+    goal_states,
+    is_diagnosis_open,
+    task_score,
+    unmet_text,
+    without_faulty_objects,
+)
 from core.teaching.drills.history import debrief_history
 from core.teaching.drills.outage_debrief import outage_context
 from core.teaching.drills.path_output import LINES_SHOWN, excerpt, path_outputs
@@ -128,7 +134,7 @@ def _repair(session: DrillSession) -> dict[str, Any]:
     goals = [goal._replace(name=inline_html(goal.name)) for goal in goal_states(session)]
     if hides_cause := is_diagnosis_open(session):
         goals = [without_faulty_objects(goal, session.drill) for goal in goals]
-    own = {goal.say for goal in session.drill.repair.criteria.conditions}
+    own = {goal.say: unmet_text(session, goal) for goal in session.drill.repair.criteria.conditions}
     unmet = {goal.say: goal for goal in reversed(goals)}
     if session.drill.card.is_task:  # its goals have their own list
         problems = [each for each in problems if each not in own]
@@ -142,7 +148,7 @@ def _repair(session: DrillSession) -> dict[str, Any]:
         "has_met_goals": any(session.record(Repair.kind).met),
         "is_unknown": stage == NOT_EVALUATED,
         "stage": translate_noted(STAGES.get(stage, "")),
-        "problems": [(html(say(each) if each in own else translate_noted(each)), unmet.get(each)) for each in problems],
+        "problems": [(html(own.get(each) or translate_noted(each)), unmet.get(each)) for each in problems],
         "notes": [translate_noted(each) for each in session.record(Repair.kind).notes if stage],
         "has_names": not hides_cause and any(goal.name for goal in session.drill.repair.criteria.wants),
         "goals": [(goal, html(goal.text), score and score.goals[goal.number - 1]) for goal in goals],

@@ -11,16 +11,18 @@ from core.teaching.catalog import CATALOG
 from core.teaching.drills import KIND
 from core.teaching.drills.causes import NAMED_STEPS, check_causes, steps_of_cause
 from core.teaching.drills.drill import DIFFICULTIES, DOMAINS, DRILL, TASK, Drill
-from core.teaching.drills.goals import Criteria, Goal
+from core.teaching.drills.goals import Criteria, Goal, with_scope
 from core.teaching.drills.kept_fields import unknown_names
 from core.teaching.drills.script import SCRIPTS, read_scripts
 from core.teaching.drills.steps import DRILL_STEPS, TASK_STEPS, Cause, Clue, Debrief, Link, Repair, Source
+from core.teaching.exercise_format.declared_goals.compiling import GoalScope
 from core.teaching.exercise_format.loading.format import Format, ReadObjects
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.exercise_format.model.requirements import read_requirements
 from core.teaching.exercise_format.model.step import Step
 from core.teaching.exercise_format.steps import Broken
 from core.teaching.parsing.fields import BadLab, Fields, find_file, text_of
+from core.teaching.parsing.problems import Problems
 from core.teaching.parsing.translations import Text
 from core.teaching.parsing.variants import VARIABLE, read_variant
 from core.terminal.kubectl.manifest.resources import row_of
@@ -86,16 +88,26 @@ class DrillFormat(Format):
             check_kinds(place, found, self.drill)
 
     def check_references(self, place: str, lab: Lab) -> list[BadLab]:
-        """Check the objects and fields in `keep`."""
-        return [
+        """Check the kinds that the goals name, and the objects and fields in `keep`."""
+        problems = Problems()
+        self._scoped_steps(lab, problems)
+        return problems + [
             BadLab(place, step.line_of("keep"), message)
             for step in lab.steps
             if isinstance(step, Repair)
             for message in unknown_names(step.criteria.keep, lab.beginning.objects)
         ]
 
+    def _scoped_steps(self, lab: Lab, problems: Problems) -> tuple[Step, ...]:
+        scope = GoalScope(self.drill.namespace, lab.beginning.objects)
+        return tuple(
+            replace(step, criteria=with_scope(step.criteria, scope, problems)) if isinstance(step, Repair) else step
+            for step in lab.steps
+        )
+
     def complete(self, lab: Lab) -> Lab:
-        """Add the drill's card and scripts, and keep only the cause of the seed."""
+        """Add the drill's card and scripts, compile its goals, and keep only the cause of the seed."""
+        lab = replace(lab, steps=self._scoped_steps(lab, Problems()))
         if cause := self.drill.scripts.cause:
             lab = replace(lab, steps=steps_of_cause(lab.steps, cause))
         drill = replace(self.drill, is_outage=any(isinstance(step, Debrief) and step.source for step in lab.steps))
