@@ -14,6 +14,7 @@ from core.lib.apimachinery.cel.tree import Kind, Node
 from core.teaching.authoring.inference import NUMBERS, Inference, Scope, constant
 from core.teaching.authoring.value_schemas import Schema, variable_schemas
 from core.teaching.exercise_format.answer_types import Answer, Choice, Click, Number, Order, key_of
+from core.teaching.exercise_format.declared_goals.reading import ON_COMPONENTS, DeclaredGoal
 from core.teaching.exercise_format.loading.lesson import LESSON
 from core.teaching.exercise_format.model.lab import Lab
 from core.teaching.exercise_format.question import Question
@@ -52,6 +53,8 @@ def static_problems(lab: Lab) -> list[BadLab]:
             if expression.is_generated:
                 label = owner.declared.verb
             messages = [f"{label!r}: {each}" for each in _expression_problems(owner, field, expression, scope)]
+            if expression.is_generated and (unknown := _unknown_component(owner.declared, scope)):
+                messages = [unknown]
             if _is_too_costly(expression):
                 messages.append(TOO_COSTLY)
             problems += (BadLab(place, int(line), message) for message in messages)
@@ -88,6 +91,14 @@ def _expression_problems(owner: Any, field: str, expression: Expression, scope: 
         (value,) = result.constants
         if (field, value) not in (("when", True), ("unreachable", False)):
             yield f"the result is always {str(value).lower()}; test the cluster, as in `objects.pods.size() == 3`"
+
+
+def _unknown_component(goal: DeclaredGoal, scope: Scope) -> str:
+    known = (scope["parts"].key or Schema()).usual
+    if goal.verb not in ON_COMPONENTS or goal.subject.name in known:
+        return ""
+    name = goal.subject.name
+    return f"{goal.verb!r}: the cluster starts without a component {name!r}{suggestion(name, known)}"
 
 
 def _truth_problems(answer: Answer, result: Schema) -> Iterator[str]:

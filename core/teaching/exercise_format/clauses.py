@@ -9,7 +9,7 @@ from functools import cache
 from typing import Any, Self
 
 from core.lib.kube.objects import Obj
-from core.lib.language import Phrase, noted
+from core.lib.language import Phrase, noted, phrase
 from core.linux.kernel.encoding import from_text, to_bytes
 from core.linux.kernel.inodes import FILE
 from core.teaching.exercise_format.access.comparison import ACCESS_KEYS, AccessGoal, access_difference, read_access_goal
@@ -29,6 +29,7 @@ WITH_EXPRESSION = ("that", "never")
 WITHOUT_EXPRESSION = ("request", "run", "file", *ACCESS_KEYS)
 UNCOMPILED = Expression("false")
 
+SENTENCE = phrase("{goal}.")
 OLD_FILE = noted("This file is from before you started the lab. Write it again.")
 
 
@@ -232,9 +233,11 @@ def in_scope(clause: Clause, scope: GoalScope, *, hides_values: bool) -> Clause:
     if isinstance(clause, AccessClause):
         clause = replace(clause, scope=scope, hides_values=hides_values)
     if not isinstance(clause, Must):
-        return replace(clause, say=own_say or other_sentence(clause.fields, hides_values=hides_values))
+        return replace(
+            clause, say=own_say or SENTENCE.format(goal=other_sentence(clause.fields, hides_values=hides_values))
+        )
     if clause.declared is None:
         return replace(clause, namespace=scope.namespace)
     that = compile_goal(clause.declared, scope)
-    say = own_say or sentence_of(clause.declared, hides_values=hides_values, manifests=scope.manifests)
-    return replace(clause, say=say, that=that, namespace=scope.namespace)
+    say = sentence_of(clause.declared, hides_values=hides_values, manifests=scope.manifests)
+    return replace(clause, say=own_say or SENTENCE.format(goal=say), that=that, namespace=scope.namespace)

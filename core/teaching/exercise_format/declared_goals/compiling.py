@@ -34,7 +34,6 @@ from core.teaching.parsing.problems import BadLab
 
 NAME = re.compile(r"[a-z0-9*]([a-z0-9.*-]*[a-z0-9*])?")
 FREE_NAMES = ("Role", "ClusterRole", "RoleBinding", "ClusterRoleBinding", "CertificateSigningRequest", "IPAddress")
-SERVICE_LABEL = "kubernetes.io/service-name"
 POD_PREFIX_MAX = 58  # characters of a workload's name that the names of its Pods keep
 
 Condition = Callable[[Access], str]
@@ -78,6 +77,11 @@ def compile_goal(goal: DeclaredGoal, scope: GoalScope) -> Expression:
         return Expression(text, f"{goal.place}:{goal.lines[goal.verb]}", is_generated=True)
     except BadExpression as error:
         raise goal.wrong(f"this goal is too large; split it into several goals ({error})") from None
+
+
+def endpoint_slices(goal: DeclaredGoal, namespace: str) -> Expression:
+    """Return the expression for the EndpointSlices that an `endpoints` goal is about."""
+    return Expression(_Compiler(goal, GoalScope(namespace)).slices(), is_generated=True)
 
 
 def _component_state(goal: DeclaredGoal) -> str:
@@ -132,30 +136,30 @@ class _Compiler:
 
     def _endpoints(self, kind: ObjectKind) -> str:
         self._require(kind, ("Service",))
-        name, count, slices = self._whole_name(), self.goal.count or ">=1", find_kind("endpointslices")
+        goal, name, count = self.goal, self._whole_name(), self.goal.count or ">=1"
 
-        def is_own(obj: Access) -> str:
-            return f"{obj.child('metadata', 'labels', SERVICE_LABEL)} == {literal(name)}"
+        def has_count(obj: Access) -> str:
+            return all_of(states.is_slice_of(obj, name), number_condition(states.ready_endpoints(obj), count))
 
-        if self.goal.once and (self.goal.of or self.goal.port is not None):
-            raise self.goal.wrong("'of' and 'port' test only the present; remove them or this field", "once")
-        if self.goal.once:
-            return self._written(
-                slices, ANY, lambda obj: all_of(is_own(obj), number_condition(states.ready_endpoints(obj), count))
-            )
-        each = Access("s")
-        own = self._in_namespace(slices, each)
-        label = f"{each.child('metadata', 'labels', SERVICE_LABEL).optional}.orValue('') == {literal(name)}"
-        found = f"objects.endpointslices.filter(s, {all_of(own, label)})"
-        total = f"{found}.map(s, {states.ready_endpoints(each)}).sum()"
-        tests = [self._some(kind, name, lambda _: ""), number_condition(total, count)]
-        if self.goal.port is not None:
-            tests.append(f"{found}.exists(s, s.ports.exists(p, p.port == {self.goal.port}))")
-        if self.goal.of:
-            workload = self._kind(self.goal.of, "of")
+        if goal.once and (goal.of or goal.port is not None):
+            raise goal.wrong("'of' and 'port' test only the present; remove them or this field", "once")
+        if goal.once:
+            return self._written(find_kind("endpointslices"), ANY, has_count)
+        slices, each = self.slices(), Access("s")
+        total = f"{slices}.map(s, {states.ready_endpoints(each)}).sum()"
+        tests = [self._some(kind, name), number_condition(total, count)]
+        if goal.port is not None:
+            tests.append(f"{slices}.exists(s, s.ports.exists(p, p.port == {goal.port}))")
+        if goal.of:
+            workload = self._kind(goal.of, "of")
             self._require(workload, (*states.WORKLOADS, "Pod"), "of")
-            tests.append(f"{found}.all(s, {states.has_only_pods_of(each, workload.name, self.goal.of.name)})")
+            tests.append(f"{slices}.all(s, {states.has_only_pods_of(each, workload.name, goal.of.name)})")
         return all_of(*tests)
+
+    def slices(self) -> str:
+        each = Access("s")
+        in_namespace = self._in_namespace(find_kind("endpointslices"), each)
+        return f"objects.endpointslices.filter(s, {all_of(in_namespace, states.is_slice_of(each, self.goal.subject.name))})"
 
     def _outcome(self, kind: ObjectKind) -> str:
         self._require(kind, ("Job", "CronJob", "Pod"))
@@ -189,9 +193,9 @@ class _Compiler:
         name, user = self.goal.subject.name, self._kind(self.goal.by, "by")
         self._require(user, tuple(states.POD_SPECS), "by")
         use = self._some(user, self.goal.by.name, lambda obj: states.uses(user.name, obj, kind.name, name))
-        return use if self.goal.once else all_of(self._some(kind, name, lambda _: ""), use)
+        return use if self.goal.once else all_of(self._some(kind, name), use)
 
-    def _some(self, kind: ObjectKind, name: str, condition: Condition) -> str:
+    def _some(self, kind: ObjectKind, name: str, condition: Condition = lambda _: "") -> str:
         """Require an object that meets the condition: now, or with `once` after a write in this step."""
         if self.goal.once:
             return self._written(kind, name, condition)
@@ -200,13 +204,14 @@ class _Compiler:
         return f"{_objects(kind)}.exists(o, {all_of(*identity, condition(obj))})"
 
     def _written(self, kind: ObjectKind, name: str, condition: Condition, did: str = "") -> str:
-        write, namespace = Access("h"), literal(self._namespace)
-        tests = [f"h.resource == {literal(kind.resource)}", _named(write.child("name"), name)]
-        if kind.is_namespaced is False or self._namespace == EVERY_NAMESPACE:
-            tests.append("has(h.namespace)" if kind.is_namespaced is not False else "")
-        else:
-            tests.append(f"h.namespace == {namespace}" if kind.is_namespaced else f"h.namespace in ['', {namespace}]")
-        tests.append(f"h.did == {literal(did)}" if did else "")
+        """Require a write in this step, whose object meets the condition."""
+        write = Access("h")
+        tests = (
+            f"h.resource == {literal(kind.resource)}",
+            _named(write.child("name"), name),
+            self._in_namespace(kind, write.child("object")),
+            f"h.did == {literal(did)}" if did else "",
+        )
         return f"history.exists(h, {all_of(*tests, condition(write.child('object')))})"
 
     @property
@@ -217,7 +222,7 @@ class _Compiler:
         field, namespace = obj.child("metadata", "namespace"), literal(self._namespace)
         if kind.is_namespaced is False:
             return ""
-        if self._namespace == EVERY_NAMESPACE:
+        if self._namespace == EVERY_NAMESPACE:  # always true, but it keeps the step's namespace from applying
             return f"{field.optional}.orValue('') != {namespace}"
         return (
             f"{field} == {namespace}" if kind.is_namespaced else f"{field.optional}.orValue({namespace}) == {namespace}"

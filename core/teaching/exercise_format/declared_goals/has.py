@@ -170,6 +170,9 @@ def _guard(field: Field) -> str:
 
 def _advice(field: Field, key: str) -> str:
     """Return where a field of this name is, or else a field with a similar name."""
+    first, dot, rest = key.partition(".")
+    if dot and first in _properties(field.schema):
+        return f"; write it as {{{first}: {{{rest}: …}}}}"
     level = [(field.path, field.schema)]
     for _ in range(SEARCH_DEPTH):
         level = [((*path, name), child) for path, schema in level for name, child in _properties(schema).items()]

@@ -1,5 +1,6 @@
 """The conditions that an object is ready, has ended, has an owner, or uses another object."""
 
+from core.lib.kube.wellknown import SERVICE_NAME
 from core.teaching.exercise_format.declared_goals.cel_text import Access, all_of, any_of, literal
 from core.teaching.exercise_format.declared_goals.values import number_condition, text_condition
 
@@ -31,6 +32,11 @@ def ready(kind: str, obj: Access, replicas: str) -> str:
         partition = f"{obj}.spec.updateStrategy.?rollingUpdate.?partition.orValue(0)"
         tests.append(f"{status('updatedReplicas')} >= {desired} - {partition}")
     return all_of(*tests, f"{obj}.status.observedGeneration == {obj}.metadata.generation")
+
+
+def is_slice_of(endpoint_slice: Access, service: str) -> str:
+    """Require that an EndpointSlice belongs to a Service."""
+    return f"{endpoint_slice.child('metadata', 'labels', SERVICE_NAME).optional}.orValue('') == {literal(service)}"
 
 
 def ready_endpoints(endpoint_slice: Access) -> str:

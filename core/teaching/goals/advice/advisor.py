@@ -28,6 +28,7 @@ from core.teaching.goals.advice.behavior import HELM_RECORD, ON_REJECTION, Behav
 from core.teaching.goals.advice.changes import outdated
 from core.teaching.goals.advice.commands import Commands
 from core.teaching.goals.advice.components import is_about_waiting, stopped_component, unaffected_component
+from core.teaching.goals.advice.declared_goals import actual_endpoints, missing_use
 from core.teaching.goals.advice.files import file_advice
 from core.teaching.goals.advice.near_misses import (
     OTHER_OBJECT,
@@ -181,6 +182,7 @@ class Advisor:
     def _cause(self, goal: Must | FileGoal, is_last: bool) -> Advice | None:
         if isinstance(goal, Must):
             advice = self._condition(goal.that)
+            advice = missing_use(goal.declared, advice) if advice and goal.declared else advice
         else:
             since = None if is_last and self.changed else self.opened
             advice = file_advice(goal, self.context.home_files(), self.lesson, since=since, is_visitor=self.is_visitor)
@@ -196,6 +198,8 @@ class Advisor:
         """Say what the cluster did, or else what the student did."""
         expression = goal.that if isinstance(goal, Must) else None
         found = self.behavior.of_changes(expression) if self.changed or self.commands else []
+        if found and isinstance(goal, Must) and not self.is_puzzle:
+            return actual_endpoints(self.context, goal) + found
         if found or finding.output:
             return found
         advice = self.behavior.last_change(expression, self.lesson) or (expression and self._other_subject(expression))

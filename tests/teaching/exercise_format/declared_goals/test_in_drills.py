@@ -43,9 +43,9 @@ def test_sentence_names_the_faulty_object_only_after_the_diagnosis(tmp_path, is_
 
 
 def test_goal_is_about_the_namespace_of_the_drill_and_can_have_variables(tmp_path):
-    drill_with(tmp_path, {"ready": "deploy/{{app}}", "replicas": "{{count}}", "and": [{"absent": "cm/old"}]})
+    drill_with(tmp_path, {"ready": "deploy/{{app}}", "replicas": "{{port}}", "and": [{"absent": "cm/old"}]})
     card = tmp_path / "sample/lab.yaml"
-    card.write_text(card.read_text().replace("[default]", "[shop], app: [web], count: [2]"))
+    card.write_text(card.read_text().replace("[default]", "[shop]"))
     (repair,) = (step for step in read_lab(card.parent).steps if step.kind == "repair")
     assert ["namespace == 'shop'" in goal.that.text for goal in repair.criteria.conditions] == [True, True]
     assert not [text for text in source_texts(card.parent) if "not met" in text.words]

@@ -1,0 +1,1 @@
+"""The goals that need no CEL."""
