@@ -5,28 +5,22 @@ from dataclasses import replace
 from django.urls import include, path
 
 from core.teaching.applications.views import urls as applications
-from core.teaching.authoring.uploads import PACKED_MAX
 from core.teaching.demo_saving import views as demo_saving
 from core.teaching.kinds import paths_of
 from core.teaching.labs import learned_commands, picture_views, study_views, views
 from core.teaching.learning_path import continue_views
 from core.teaching.learning_path import views as learn
 from core.teaching.links import urls as links
-from core.teaching.uploads import views as upload_views
-from core.web.common.body_limits import FORM_OVERHEAD, ZIP_TOO_LARGE, BodyLimit
 from core.web.common.policies import (
-    ASSISTANTS_READ,
     CLUSTER,
     ENTER,
     EXPORT,
     KEEP_UNLESS_DRILL,
     MAKE,
-    TEACH,
     WORK,
     route,
 )
 
-LAB_ZIP = BodyLimit(PACKED_MAX, ZIP_TOO_LARGE, FORM_OVERHEAD)
 ANSWER = replace(WORK, student_only=True)
 LAB_ACTION = replace(
     ANSWER,
@@ -55,8 +49,6 @@ urlpatterns = [
     route("learn/topics/<slug:topic>/", learn.topic_page, "learn-topic", MAKE, "drills/#follow-the-learning-path"),
     route("labs/", views.labs, "labs", MAKE, "drills/#take-a-lab"),
     route("labs/<slug:lab>/", views.begin, "begin-lab", MAKE),
-    route("own-labs/", upload_views.labs, "own-labs", replace(TEACH, body_limit=LAB_ZIP), "first-lab/"),
-    route("own-labs/<slug:pack>.zip", upload_views.download, "own-labs-zip", ASSISTANTS_READ),
     route(f"{CLUSTER}/save-as-demo/", demo_saving.save, "save-demo", KEEP_UNLESS_DRILL, "first-demo/"),
     route(f"{CLUSTER}/lab/", views.lab_page, "lab", WORK, "dashboard/"),
     route(f"{CLUSTER}/lab/step", views.step, "lab-step", replace(WORK, is_polled=True)),

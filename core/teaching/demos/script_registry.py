@@ -5,11 +5,13 @@ from contextlib import suppress
 from dataclasses import replace
 from functools import cache, lru_cache
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
 from django.conf import settings
 from django.http import Http404, HttpRequest
 
 from core.lib.language import phrase, tr
+from core.models import DemoRun, ExerciseDraft
 from core.teaching.catalog import CATALOG
 from core.teaching.demos.script import Script, read_script
 from core.teaching.exercise_format.loading.demo_files import has_script_name, script_name, scripts_in
@@ -155,3 +157,25 @@ def script_named(name: str, request: HttpRequest | None = None) -> Script:
     if request:
         check_visible(request, added[0].file)
     return added[0]
+
+
+def script_of_run(run: DemoRun) -> Script:
+    """Return the script of a running demo, which can be a draft that its author is trying. Raises UnknownScript."""
+    draft = ExerciseDraft.objects.filter(trial_cluster=run.cluster_id).only("name", "archive").first()
+    try:
+        return script_of_draft(draft) if draft else script_named(run.script)
+    except BadLab as error:
+        raise UnknownScript(str(error)) from None
+
+
+def script_of_draft(draft: ExerciseDraft) -> Script:
+    """Return the script of a demo's draft. Raises BadLab."""
+    return _read_files(draft.name, tuple(draft.files.items()))
+
+
+@lru_cache(16)
+def _read_files(name: str, files: tuple[tuple[str, bytes], ...]) -> Script:
+    with TemporaryDirectory(prefix="demo-") as folder:
+        for file, content in files:
+            Path(folder, Path(file).name).write_bytes(content)
+        return load_script(Path(folder, f"{name}.txt"))

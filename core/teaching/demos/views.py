@@ -28,6 +28,7 @@ from core.teaching.demos.script_registry import (
     misplaced_scripts,
     read_added,
     script_named,
+    script_of_run,
 )
 from core.teaching.exercise_format.loading.private_uploads import visible
 from core.teaching.labs.forms import SceneActionForm
@@ -127,7 +128,7 @@ def do(request: HttpRequest, name: str, action_name: str) -> HttpResponse:
 def play_in(request: HttpRequest, cluster: Cluster) -> Playback:
     """Raises Http404 where nothing is shown."""
     row = get_object_or_404(DemoRun.objects.select_related("cluster"), cluster=cluster)
-    return LivePlayback(row, script_named(row.script), LiveDriver(row.cluster, person(request)))
+    return LivePlayback(row, script_of_run(row), LiveDriver(row.cluster, person(request)))
 
 
 def _caption(request: HttpRequest, play: Playback) -> dict[str, Any]:

@@ -85,6 +85,7 @@ def start_drill(
     *,
     exam: Exam | None = None,
     may_overwrite: bool = True,
+    edition: str = "",
 ) -> LabRun:
     """Start a run, by default with a random seed. Its cluster stores the seed, and is named after the drill.
 
@@ -94,7 +95,7 @@ def start_drill(
     seed = 1 + secrets.randbelow(DRAWN_MAX) if seed is None else seed
     if not 0 <= seed <= SEED_MAX:
         raise BadCluster(BAD_SEED)
-    edition = work.classroom.edition if work else ""
+    edition = work.classroom.edition if work else edition
     lab = drill_named(name, seed, edition)
     check_installed(lab.requires, lab.name)
     broken = run_set_up(with_class_images(lab, work))

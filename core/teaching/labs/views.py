@@ -112,11 +112,11 @@ def begin(request: HttpRequest, lab: str) -> HttpResponse:
         )
 
 
-def start_lab(lab: Lab) -> LabRun:
-    """Start a run outside a class. Raises BadCluster."""
+def start_lab(lab: Lab, edition: str = "") -> LabRun:
+    """Start a run outside a class. `edition` has a lab that no catalog lists. Raises BadCluster."""
     check_installed(lab.requires, lab.name)
     seed = 1 + LabRun.objects.filter(lab=lab.name).count()  # so that each run differs
-    edition = practice_edition(lab.name)
+    edition = edition or practice_edition(lab.name)
     cluster = gallery.begin_with_free_name(lab.beginning, lab.name, seed)
     session = LabSession(LabRun.objects.create(cluster=cluster, lab=lab.name, edition=edition), lab)
     session.note_old_files(session.home_files)

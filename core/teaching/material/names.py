@@ -12,6 +12,7 @@ from core.teaching.exercise_format.loading.registry import folders, uploads_fold
 from core.teaching.material.folders.folder import Files
 
 NAME_MAX = 30  # characters, which leaves room for a number
+DEMO_UPLOAD = "demo-"  # precedes the name of a demo in that of its upload, as for an uploaded script
 
 
 def free_name(kind: str, title: str) -> str:
@@ -23,8 +24,14 @@ def free_name(kind: str, title: str) -> str:
     return next(name for name in names if name not in taken and has_script_name(PurePath(f"{name}.txt")))
 
 
+def is_free(name: str) -> bool:
+    """Return whether a new upload can have an exercise with this name."""
+    return name not in _taken_names()
+
+
 def _taken_names() -> set[str]:
-    uploads = (path.name.lower() for path in uploads_folder().glob("*"))
+    uploads = [path.name.lower() for path in uploads_folder().glob("*")]
+    uploads += [name.removeprefix(DEMO_UPLOAD) for name in uploads]
     return {*map(lab_name, folders()), *script_files(), *map(script_name, added_files()), *uploads}
 
 

@@ -8,7 +8,7 @@ from django.db import transaction
 from django.db.models import Q
 from django.http import HttpRequest
 
-from core.lib.language import tr, translate_noted
+from core.lib.language import marked, tr, translate_noted
 from core.linux.kernel.inodes import Tree
 from core.models import Cluster, ExerciseDraft, SavedCheckpoint
 from core.models.turns import turn
@@ -35,6 +35,13 @@ from core.web.dashboard import gallery
 
 HEALTHY, BROKEN = "healthy", "broken"  # the two positions of a drill
 EMPTY = Beginning(members=1, workers=2, profile="classroom", objects=())
+DRILL_PARTS = {
+    "setup": marked("Fault"),
+    "ticket": marked("Ticket"),
+    "repair": marked("Repair"),
+    "cause": marked("Cause"),
+    "debrief": marked("Debrief"),
+}
 DETAILS_MAX = 400  # characters
 
 
@@ -127,9 +134,11 @@ def _call(request: HttpRequest, folder: ExerciseFolder, job: Callable[..., Reach
 
 
 def title_at(folder: ExerciseFolder, place: int) -> str:
-    """Return the title of a step, or the number of a scene."""
+    """Return what the author calls a part."""
     if folder.kind == ExerciseDraft.Kind.DEMO or place >= len(folder.parts):
         return tr("Scene {number}", number=place + 1)
+    if folder.kind == ExerciseDraft.Kind.DRILL:
+        return tr(DRILL_PARTS.get(folder.parts[place].kind, DRILL_PARTS["setup"]))
     return str(folder.parts[place].fields.get("title") or tr("Step {number}", number=place + 1))
 
 

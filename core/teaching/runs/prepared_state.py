@@ -47,7 +47,7 @@ def apply_state(session: LabSession, prepared: PreparedState) -> None:
             continue
         run.cluster.checkpoints.filter(pk=record.check.get("checkpoint", 0)).delete()
         played = prepared.records.get(step.id)
-        record = _in_new_history(with_work(run, record, played is not None), played.began if played else here)
+        record = in_new_history(with_work(run, record, played is not None), played.began if played else here)
         record = replace(
             record, is_ahead=place > run.step, setup=here.seq if step.setup and place <= run.step else None
         )
@@ -83,7 +83,7 @@ def _replace_cluster(session: LabSession, state: Checkpoint) -> Mark:
     return Mark(state.time, cluster.revision, reset.seq)
 
 
-def _in_new_history(record: Record, began: Mark) -> Record:
+def in_new_history(record: Record, began: Mark) -> Record:
     """Keep a pass and its duration. The replay reuses revision numbers, so grading must not look for it there."""
     if record.passed is not None:
         record = replace(record, passed=began.time + record.passed - record.began.time, is_replayed=True)

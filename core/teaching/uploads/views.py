@@ -1,7 +1,8 @@
-"""The page on which an instructor uploads, downloads and removes custom labs and demos, and sees their errors."""
+"""Uploads, downloads and removes zip files of exercises and demos."""
 
 import io
 import shutil
+from collections.abc import Callable, Sequence
 from functools import partial
 from http import HTTPStatus
 from pathlib import Path
@@ -9,75 +10,55 @@ from typing import IO
 
 from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import redirect, render
-from django.views.decorators.csrf import ensure_csrf_cookie
-from django.views.decorators.http import require_GET, require_http_methods
+from django.shortcuts import redirect
+from django.views.decorators.http import require_GET
 
 from core.lib.language import phrase, tr, translate_noted
-from core.teaching.authoring.ownership import install_as, remove_as, role_of
+from core.teaching.authoring.ownership import install_as, remove_as
 from core.teaching.authoring.unread_files import unread_in_zip
 from core.teaching.authoring.unzipping import demo_files
 from core.teaching.authoring.uploads import NOT_WRITTEN, BadPack, export, zipped
 from core.teaching.demos import views as demos
 from core.teaching.demos.script_registry import NAME_TAKEN, added_files, script_files
 from core.teaching.exercise_format.loading.demo_files import script_name, script_stem, scripts_in
-from core.teaching.exercise_format.loading.loader import lab_name
-from core.teaching.exercise_format.loading.private_uploads import visible
-from core.teaching.exercise_format.loading.registry import drill_catalog, lab_catalog, uploads_folder
+from core.teaching.exercise_format.loading.registry import uploads_folder
 from core.teaching.labs.forms import UploadForm
 from core.teaching.parsing.translations import FILES
-from core.teaching.runs.waivers import proofs_of
 from core.teaching.uploads.proofs import UploadProofs
-from core.teaching.uploads.usage import usage_of
-from core.web.common.access import staff
 from core.web.common.access.visitor import visitor_of
-from core.web.common.pages import waits_for_job
 
 WARNINGS_MAX = 20
 NO_FILE = phrase("choose a zip file first")
+ListPage = Callable[[HttpRequest, int, Sequence[str]], HttpResponse]
 
 
-@waits_for_job
-@ensure_csrf_cookie
-@require_http_methods(["GET", "POST"])
-def labs(request: HttpRequest) -> HttpResponse:
-    """List the uploaded labs. A POST installs `labs`, presents the demo `file`, or deletes the upload `remove`."""
-    problems: tuple[str, ...] = ()
-    status, user = HTTPStatus.OK, visitor_of(request).user
-    if request.method == "POST":
-        form = UploadForm(request.POST, request.FILES)
-        try:
-            if not form.is_valid():
-                raise BadPack(NO_FILE)
-            if (name := form.cleaned_data["remove"]) is not None:
-                remove_as(user, name)
-            elif demo := form.cleaned_data["file"]:
-                _install(request, demo.file, Path(demo.name))
-                if messages.get_messages(request) or not demo.name.lower().endswith(".txt"):
-                    return redirect("demos")
-                return demos.begin(request, script_name(Path(demo.name)))
-            else:
-                _install(request, form.cleaned_data["labs"].file, Path(form.cleaned_data["labs"].name))
-            return redirect("own-labs")
-        except BadPack as error:
-            problems, status = error.problems, HTTPStatus.BAD_REQUEST
-        except OSError as error:
-            problems, status = (NOT_WRITTEN.format(why=error.strerror),), HTTPStatus.SERVICE_UNAVAILABLE
+def change(request: HttpRequest, list_page: ListPage) -> HttpResponse:
+    """Install `labs`, present the demo `file`, or delete the upload `remove`. `list_page` shows the problems."""
+    try:
+        return _change(request)
+    except BadPack as error:
+        problems, status = error.problems, HTTPStatus.BAD_REQUEST
+    except OSError as error:
+        problems, status = (NOT_WRITTEN.format(why=error.strerror),), HTTPStatus.SERVICE_UNAVAILABLE
     if "file" in request.FILES:
         return demos.list_page(request, status, problems=problems)
-    drills, packs = drill_catalog().labs, []
-    own_folders: dict[str, Path] = {}
-    for pack in sorted(uploads_folder().glob("[!.]*")):
-        if not (role := role_of(user, pack.name)):
-            continue
-        folders = sorted(pack.glob("[!.]*"))
-        own_folders |= {lab_name(folder): folder for folder in folders if folder.is_dir()}
-        own_drills = [drills[name] for name in map(lab_name, folders) if name in drills]
-        usage = usage_of([lab_name(folder) for folder in folders if folder.is_dir()], user)
-        may_remove = role >= staff.StaffRole.CO_TEACHER
-        packs.append((pack.name, [folder.name for folder in folders], own_drills, usage, may_remove))
-    context = {"packs": packs, "problems": problems, "broken": visible(request, lab_catalog().problems)}
-    return render(request, "labs/own.html", context | {"proofs": proofs_of(own_folders)}, status=status)
+    return list_page(request, status, problems)
+
+
+def _change(request: HttpRequest) -> HttpResponse:
+    form = UploadForm(request.POST, request.FILES)
+    if not form.is_valid():
+        raise BadPack(NO_FILE)
+    if (name := form.cleaned_data["remove"]) is not None:
+        remove_as(visitor_of(request).user, name)
+    elif demo := form.cleaned_data["file"]:
+        _install(request, demo.file, Path(demo.name))
+        if messages.get_messages(request) or not demo.name.lower().endswith(".txt"):
+            return redirect("demos")
+        return demos.begin(request, script_name(Path(demo.name)))
+    else:
+        _install(request, form.cleaned_data["labs"].file, Path(form.cleaned_data["labs"].name))
+    return redirect("material")
 
 
 def _install(request: HttpRequest, file: IO[bytes], path: Path) -> None:

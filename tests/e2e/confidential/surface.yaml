@@ -66,6 +66,7 @@ others:
      do-programme, "/api/clusters/{name}/fork", "/api/clusters/{name}/reset", "/api/clusters/{name}/clock/{action}",
      resilience-start, resilience-cancel, resilience-delete, report-start, report-cancel, report-delete,
      resilience-open, report-open, do-users,
+     material-new, material-copy, material-edit-upload, material-publish, material-try, material-delete,
      begin-lab, lab-draft, do-lab, link-exercise, link-manifests, link-cluster, begin-drill, exam-task, exam-flag,
      end-exam, begin-exam, do-challenge, begin-script, do-showing, do-poll, change-teams, do-live-drill, ask-to-project,
      stop-projecting, live-debrief-step, add-live-fault, do-class, allow-changes, allow-team-changes, next-assignment,
@@ -75,8 +76,8 @@ others:
      cluster admission]
   no content of a cluster:
     [admin-login, login, logout, glossary, manual, manual-page, job-position, trouble, check, kinds, schema, nowhere,
-     nothing-here, api-docs, api-openapi, learn, learn-continue, learn-step, learn-topic, labs, own-labs, link,
-     exercise-link, drills, challenge, demos, classes, new-poll, new-live-drill, watching-status, watching-notice,
+     nothing-here, api-docs, api-openapi, learn, learn-continue, learn-step, learn-topic, labs, material, link,
+     material-download, exercise-link, drills, challenge, demos, classes, new-poll, new-live-drill, watching-status, watching-notice,
      live-fault-form, class-fault-fields, class-settings, class-images, class-kit, class-campus, assign-topics, weights,
      week, assignment, exam-tasks, confirm-totals, import-roster, access-words, add-student, join, join-class, my-labs,
      live-drill, live-invitation, live-team, ballot, word, oidc-login, oidc-callback, lti-login, lti-launch, lti-keys,

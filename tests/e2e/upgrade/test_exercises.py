@@ -64,7 +64,7 @@ def upload(client, settings, tmp_path):
 
     def post(files):
         archive = uploads.zipped({f"own/{name}": text.encode() for name, text in files.items()})
-        return client.post(reverse("own-labs"), {"labs": SimpleUploadedFile("own.zip", archive)}, follow=True)
+        return client.post(reverse("material"), {"labs": SimpleUploadedFile("own.zip", archive)}, follow=True)
 
     return post
 

@@ -93,7 +93,7 @@ def test_the_teacher_sees_the_step_and_a_student_gets_its_points():
     upgrade()
     assert "still being checked after the upgrade: mine" in teachers_page(work)
     prove_all()
-    for page in (teachers_page(work), work.teacher.get(reverse("own-labs")).text):
+    for page in (teachers_page(work), work.teacher.get(reverse("material")).text):
         assert "the solution of mine fails in the step “Never”" in page
         assert "solution.txt:2:" in page
     url = work.open()
@@ -190,12 +190,12 @@ def test_an_edited_lab_is_proven_again(old, new, is_broken):
     prove_all()
     files = {"lab.yaml": CARD, "lesson.md": lesson.replace(old, new), "solution.txt": SOLUTION}
     archive = zipped({f"mine/{name}": text.encode() for name, text in files.items()})
-    response = work.teacher.post(reverse("own-labs"), {"labs": SimpleUploadedFile("own.zip", archive)})
+    response = work.teacher.post(reverse("material"), {"labs": SimpleUploadedFile("own.zip", archive)})
     assert response.status_code == 302, response.context["problems"]
     work.configure("regrade")
     assert "still being checked after the upgrade: mine" in teachers_page(work)
     prove_all()
-    for page in (teachers_page(work), work.teacher.get(reverse("own-labs")).text):
+    for page in (teachers_page(work), work.teacher.get(reverse("material")).text):
         assert ("fails in the step “Never”" in page) == is_broken
     assert (STEP_NOTICE in work.browser.get(work.open()).text) == is_broken
     assert ("needs attention after the upgrade" in work.teacher.get(f"{work.base}assignments/").text) == is_broken
@@ -324,7 +324,7 @@ def test_each_class_is_proven_with_its_own_images():
     }
     assert "fails in the step" not in teachers_page(work)
     assert STEP_NOTICE not in work.browser.get(work.open()).text
-    assert "without the images and the kit of a class" in work.teacher.get(reverse("own-labs")).text
+    assert "without the images and the kit of a class" in work.teacher.get(reverse("material")).text
 
 
 @pytest.mark.soak

@@ -189,10 +189,10 @@ def test_class_in_two_languages_is_one_class(client: Client) -> None:
     for results in (f"/class/{code}/results.csv", f"/class/{code}/results.json"):
         assert teacher.get(results).text == client.get(results).text
 
-    pages = [teacher.get(reverse(name)) for name in ("labs", "own-labs", "classes", "login")]
+    pages = [teacher.get(reverse(name)) for name in ("labs", "material", "classes", "login")]
     pages += [
         teacher.post(reverse("join")),
-        teacher.post(reverse("own-labs")),
+        teacher.post(reverse("material")),
         ada.get(reverse("me")),
         ada.get("/labs/"),
     ]

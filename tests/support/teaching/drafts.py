@@ -47,6 +47,20 @@ LAB = {
     "lesson.md": (TASK.format(name="one") + TASK.format(name="two")).encode(),
     "solution.txt": SOLUTION.encode(),
 }
+DEMO = {
+    "talk.txt": b"""\
+# My talk
+# Two ConfigMaps.
+
+> cluster --members 1 --workers 1 --profile instant
+
+> kubectl create configmap one
+# One.
+
+> kubectl create configmap two
+# Two.
+"""
+}
 
 
 @pytest.fixture(autouse=True)

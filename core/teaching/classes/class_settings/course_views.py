@@ -58,6 +58,7 @@ def classes(request: HtmxHttpRequest) -> HttpResponse:
             if staff.role_in(course, visitor_of(request).user)
         ],
         "labs": visible(request, lab_catalog().labs).values(),
+        "first_activity": request.GET.get("activity", "").partition("/")[2],
         "problem": problem,
         **form_context(request),
     }
@@ -65,18 +66,21 @@ def classes(request: HtmxHttpRequest) -> HttpResponse:
 
 
 def _open_class(request: HtmxHttpRequest) -> HttpResponse:
-    """Raises BadRequest or UnknownLab."""
+    """The first assignment is the `lab`, or the `activity` of a link in *Your material*. Raises BadRequest, UnknownLab."""
     fields = forms.OpenClassForm.read(request.POST)
-    if not fields["name"] and not fields["lab"]:
+    activity = forms.NewAssignmentForm.read(request.POST)["activity"] if "activity" in request.POST else None
+    if not fields["name"] and not fields["lab"] and not activity:
         raise BadRequest(tr("enter a name for the class, or choose a lab"))
-    check_visible(request, fields["lab"])
-    lab = lab_named(fields["lab"]) if fields["lab"] else None
+    check_visible(request, activity[1] if activity else fields["lab"])
+    lab = lab_named(fields["lab"]) if fields["lab"] and not activity else None
     user = request.user if request.user.is_authenticated else None
     key = repr(fields) if fields["request_key"] else ""
     course = courses.create(fields["name"], fields["time_zone"], user, request_key=key)
-    if lab is None:
-        return redirect("assignments", course.code)
-    return redirect("class", roster.open_class(lab, course=course).code)
+    if activity:
+        assignments.add(course, *activity, assignments.Schedule())
+    elif lab:
+        roster.open_class(lab, course=course)
+    return redirect("class" if activity or lab else "assignments", course.code)
 
 
 def _first_title(course: Course) -> str:

@@ -41,7 +41,7 @@ def upload_staff(request: HttpRequest, pack: str) -> HttpResponse:
         raise Http404
     with turn():
         upload, _ = Upload.objects.get_or_create(name=pack)
-    return _page(request, upload, "labs/staff.html", "own-labs", {})
+    return _page(request, upload, "labs/staff.html", "material", {})
 
 
 def _page(request: HttpRequest, resource: Staffed, template: str, index: str, context: dict[str, Any]) -> HttpResponse:

@@ -57,7 +57,7 @@ def save(request: HttpRequest, name: str) -> HttpResponse:
     form = DrillForm(found, request.POST or None)
     if form.is_valid() and _install(request, found, form):
         messages.info(request, tr("The drill “{title}” has passed its checks, and is saved.", title=form.draft().title))
-        return redirect("own-labs")
+        return redirect("material")
     context = {
         "cluster": cluster,
         "form": form,
