@@ -13,6 +13,7 @@ urlpatterns = [
     path("", include("core.web.reports.urls")),
     path("", include("core.teaching.urls")),
     path("", include("core.teaching.material.urls")),
+    path("", include("core.teaching.material.editor.urls")),
     path("", include("core.teaching.classes.urls")),
     path("", include("core.teaching.campus.urls")),
 ]

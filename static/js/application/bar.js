@@ -32,6 +32,7 @@ export class Bar {
   /** @type {(content: Document, scope: Scope, selected: Pick<Card, "subject" | "request"> | undefined, canReturn: boolean) => void} */
   draw(content, { focus = [], namespace = '', request, workload }, selected, canReturn) {
     this.setNotes([soleGroup(content)?.label, ...content.notes].filter(Boolean).join(' · '));
+    this.root.dataset.focus = focus.join(' '); // the editor of labs stores it with a step
     const subject = selected?.subject ?? '';
     const isRequest = request || focus.some((each) => each.startsWith('packet/'));
     this.offer('all', isRequest || (focus.length && content.omitted && !workload), {});

@@ -1,0 +1,198 @@
+"""The editor of labs, through its routes."""
+
+from html.parser import HTMLParser
+
+import pytest
+from django.contrib.auth.models import User
+from django.urls import reverse
+
+from core.teaching.exercise_format.loading.loader import read_lab
+from core.teaching.material import drafts
+from core.teaching.material.folders.on_disk import written
+from tests.support.teaching.drafts import LAB, configmaps, lab_draft
+from tests.support.teaching.folders import CATALOG, files_in
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+BUILT_IN = sorted(path.name for path in (CATALOG / "labs").iterdir() if (path / "lesson.md").exists())
+
+
+class Controls(HTMLParser):
+    """The texts of the fields in a page, and the values of the controls of each action."""
+
+    def __init__(self, html):
+        super().__init__()
+        self.html, self.texts, self.values, self.open_field = html, {}, {}, None
+        self.feed(html)
+
+    def handle_starttag(self, tag, attrs):
+        attributes = dict(attrs)
+        if "data-field" in attributes:
+            self.open_field = attributes["data-field"]
+            self.texts[self.open_field] = ""
+        if "data-action" in attributes:
+            self.values.setdefault(attributes["data-action"], []).append(attributes.get("data-value"))
+
+    def handle_endtag(self, tag):
+        self.open_field = None
+
+    def handle_data(self, data):
+        if self.open_field:
+            self.texts[self.open_field] += data
+
+
+class Author:
+    def __init__(self, client, draft):
+        self.client, self.draft = client, draft
+
+    @property
+    def folder(self):
+        self.draft.refresh_from_db()
+        return drafts.folder_of(self.draft)
+
+    def sees(self, part):
+        response = self.client.get(reverse("material-parts", args=[self.draft.pk]), {"part": part})
+        assert response.status_code == 200
+        return Controls(response.text)
+
+    def saves(self, part, field, value, known):
+        data = {"part": part, "field": field, "value": value, "known": known}
+        return self.client.post(reverse("material-save", args=[self.draft.pk]), data).json()
+
+    def does(self, action, part, value="", **more):
+        data = {"part": part, "value": value, **more}
+        return self.client.post(reverse("material-do", args=[self.draft.pk, action]), data).json()
+
+    def lab(self):
+        with written("quiz", self.folder.files) as path:
+            return read_lab(path)
+
+
+@pytest.fixture
+def author(client):
+    return Author(client, lab_draft())
+
+
+@pytest.mark.parametrize(
+    "name", [name if name == "basics-pods" else pytest.param(name, marks=pytest.mark.soak) for name in BUILT_IN]
+)
+def test_saving_every_untouched_field_changes_no_byte(client, name):
+    files = files_in(CATALOG / "labs" / name)
+    author = Author(client, drafts.create(None, "lab", files, "copy"))
+    for key in ["", *(part.key for part in author.folder.parts)]:
+        texts = author.sees(key).texts
+        assert {"title", "card.title"} & texts.keys()
+        for field, text in texts.items():
+            assert author.saves(key, field, text.replace("\n", "\r\n"), "another start")["kept"] == ""
+    assert author.folder.files == files
+
+
+def test_a_prediction_needs_only_its_question_choices_and_answer(author):
+    key = author.does("add", "one", "predict")["part"]
+    author.does("add-choice", key)
+    for field, text in {"ask": "How many?", "choices.a": "1", "choices.b": "no", "choices.c": "a: b"}.items():
+        author.saves(key, field, text, "")
+    author.does("choose-answer", key, "c")
+    author.does("delete-choice", key, "a")
+    author.does("add-goal", key, "run", run="kubectl get configmaps", shows="two")
+    step = author.lab().steps[1]
+    assert (step.question.ask, step.question.answer.choices) == ("How many?", {"b": "no", "c": "a: b"})
+    assert step.shown_by.shows == "two"
+    assert author.folder.part(key).script == "> answer c\n"
+
+
+def test_undo_restores_a_deleted_step_until_the_next_change(author):
+    assert author.does("delete", "two")["part"] == "one"
+    assert "You deleted “Create two”." in author.sees("one").html
+    assert "no longer exists" in author.saves("two", "text", "From another tab", "")["refusal"]
+    assert author.does("undo", "one")["part"] == "two"
+    assert author.folder.files == LAB
+    author.does("delete", "two")
+    author.saves("one", "result", "Done", "")
+    assert "undo" not in author.sees("one").values
+    assert "can no longer undo" in author.does("undo", "one")["refusal"]
+
+
+def test_an_unchecked_goal_stays_on_offer(author):
+    wants = author.folder.part("one").fields["wants"]
+    (row,) = author.sees("one").values["toggle-goal"]
+    author.does("toggle-goal", "one", row, checked="false")
+    assert author.folder.part("one").fields["wants"] == []
+    assert "The ConfigMap one exists" in author.sees("one").html
+    author.does("toggle-goal", "one", row, checked="true")
+    assert author.folder.part("one").fields["wants"] == wants
+
+
+@pytest.mark.parametrize(
+    ("form", "fields", "goal"),
+    [
+        ("request", {"request": "web/api"}, {"request": "http://web/api"}),
+        (
+            "field",
+            {"exists": "pod/web", "path": "spec.containers[0].ports[].containerPort", "expected": "80"},
+            {"exists": "pod/web", "has": {"spec": {"containers": [{"ports": [{"containerPort": 80}]}]}}},
+        ),
+        (
+            "field",
+            {"exists": "configmap/one", "path": "data.app.conf", "expected": "80"},
+            {"exists": "configmap/one", "has": {"data": {"app.conf": "80"}}},
+        ),
+        (
+            "connections",
+            {"receiver": "deployment/web", "is_blocked": "on"},
+            {"connections": [{"deny": {"to": {"workload": "deployment/web"}}}]},
+        ),
+        (
+            "permissions",
+            {"service_account": "ci", "verbs": "get, list", "resources": "pods"},
+            {"permissions": {"service_account": "ci", "required": [{"verbs": ["get", "list"], "resources": ["pods"]}]}},
+        ),
+        ("routes", {"host": "a.test", "service": "web"}, {"routes": {"rules": [{"host": "a.test", "service": "web"}]}}),
+    ],
+)
+def test_a_form_adds_a_goal_that_the_lab_loads(author, form, fields, goal):
+    author.does("add-goal", "one", form, **fields)
+    assert author.folder.part("one").fields["wants"][1] == goal
+    assert len(author.lab().steps[0].wants) == 2
+    assert len(author.sees("one").values["toggle-goal"]) >= 2
+
+
+def test_an_invalid_form_names_its_field(author):
+    refusal = author.does("add-goal", "one", "field", exists="web")["refusal"]
+    assert refusal == "“Object” needs a value such as deployment/api."
+    assert author.folder.files == LAB
+
+
+def test_a_kept_view_has_no_generated_name_and_no_invalid_field(author):
+    view = {"level": "application", "highlight": "pod/default/api-5d8f7c9b6d-x2k9d", "focus": "apply/", "browse": "web"}
+    author.does("keep-view", "one", **view)
+    shown = author.lab().steps[0].presentation
+    assert (shown.level, shown.highlight, shown.focus, shown.browse) == (
+        "application",
+        ("pod/default/api-*",),
+        (),
+        "web",
+    )
+
+
+def test_a_recording_starts_at_its_step_and_keeps_the_cluster_there(author):
+    assert 'data-needs-opening="true"' in author.sees("two").html
+    author.does("record", "two")
+    author.draft.refresh_from_db()
+    assert configmaps(author.draft.cluster) == {"start", "one"}
+    assert "Stop or cancel" in author.does("open", "one")["refusal"]
+    assert "nothing yet" in author.does("stop", "two")["refusal"]
+    assert "stop" in Controls(author.client.get(reverse("material-edit", args=[author.draft.pk])).text).values
+    author.does("cancel", "two")
+    assert author.folder.files == LAB
+
+
+def test_the_draft_of_another_instructor_is_not_found(client):
+    draft = lab_draft(User.objects.create_user("another"))
+    client.force_login(User.objects.create_superuser("instructor"))
+    responses = [
+        *(client.get(reverse(name, args=[draft.pk])) for name in ("material-edit", "material-parts")),
+        client.post(reverse("material-save", args=[draft.pk]), {"field": "card.title", "value": "Mine"}),
+        client.post(reverse("material-do", args=[draft.pk, "delete"]), {"part": "one"}),
+    ]
+    assert {response.status_code for response in responses} == {404}
