@@ -116,7 +116,8 @@ def test_the_download_of_an_upload_has_its_original_and_can_be_uploaded_again(da
     upgrade()
     assert files_in(upload) == convert_exercise("mine", FILES)
     assert load_script(demo / "tour.txt").acts
-    assert client.get(reverse("material")).context["packs"][0][1] == ["mine", "tour.txt"]
+    (group,) = client.get(reverse("material")).context["groups"]
+    assert [entry.name for entry in group.entries] == ["mine", "tour"]
     download = uploads.export("own")
     with zipfile.ZipFile(io.BytesIO(download)) as outer, zipfile.ZipFile(outer.open(ORIGINAL)) as inner:
         assert {name: inner.read(f"mine/{name}") for name in original} == original

@@ -87,7 +87,7 @@ PAGES = {
     "learn/step.html": ("learn/steps/basics-services/repair/", "phone"),
     "learn/topic.html": ("learn/topics/services/", "phone"),
     "links/open.html": ("link/", "phone"),
-    "labs/own.html": ("own-labs/", "phone"),
+    "material/list.html": ("own-labs/", "phone"),
     "drills/list.html": ("drills/", "phone"),
     "drills/start.html": ("drills/release-never-arrives/", "screen"),
     "drills/exam_start.html": ("exams/ckad-short/", "phone"),
