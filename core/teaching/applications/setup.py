@@ -15,6 +15,7 @@ from core.lib.kube.requests import PatchType, Request
 from core.lib.kube.users import USERS
 from core.lib.language import noted, noted_n
 from core.simulator.engine.creation.beginning import Beginning
+from core.simulator.engine.creation.clusters import REPLACEABLE_KINDS
 from core.simulator.engine.injection.user_arrival import DELAY_MIN, PROXY_DELAY
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint, take
 from core.simulator.engine.lifecycle.shape import BadCluster
@@ -31,7 +32,6 @@ from core.terminal.kubectl.manifest import documents
 from core.terminal.kubectl.manifest.errors import line_errors
 from core.terminal.kubectl.manifest.resources import requests_for, row_of
 
-IMMUTABLE_KINDS = ("StorageClass", "IngressClass", "CSIDriver")
 TRAFFIC_SECONDS = 5
 PAGE = "cluster-viz: this page stands in for the files on your machine."
 
@@ -114,7 +114,7 @@ def _overwrite(cluster: LimitedCluster, obj: Obj, objects: tuple[Obj, ...]) -> A
     row, metadata = row_of(obj, objects), obj["metadata"]
     namespace = metadata.get("namespace", "default") if row.namespaced else ""
     patch = Request("patch", row.name, namespace, metadata["name"], body=obj, patch_type=PatchType.MERGE)
-    if obj["kind"] in IMMUTABLE_KINDS:
+    if obj["kind"] in REPLACEABLE_KINDS:
         delete = Request("delete", row.name, namespace, metadata["name"])
         return next(iter(cluster.send([delete, replace(patch, verb="create", name="")])), None)
     return next(iter(cluster.send([patch])), None)

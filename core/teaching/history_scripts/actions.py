@@ -5,7 +5,6 @@ own, whether it came from the editor pane, a button, `kubectl edit` or a kubectl
 """
 
 import re
-import shlex
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from math import inf
@@ -105,7 +104,7 @@ def _node_edits(cluster: Cluster, typed: Typed, later: list[Typed]) -> list[str]
     until = next((each.first.time for each in later if each.node == typed.node), inf)
     edits = node_files.edits_between(cluster, typed.node, typed.first.time, until)
     commands = [node_files.edit_command(edit) for edit in edits if edit.path.rpartition("/")[2] in typed.line]
-    return [f"ssh {typed.node} {shlex.quote(f'sudo {each}')}" for each in commands] if all(commands) else []
+    return [node_files.ssh_command(typed.node, f"sudo {each}") for each in commands] if all(commands) else []
 
 
 def fault_actions(cluster: Cluster, entries: Iterable[JournalEntry]) -> Iterator[Action]:

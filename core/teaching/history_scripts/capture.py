@@ -1,42 +1,55 @@
-"""Describes a cluster as the manifests and the set-up script of a drill. It runs as a job. Links use its parts too.
+"""Describes a cluster as the manifests and the set-up script of an exercise. It runs as a job. Links use its parts too.
 
 What counts as the instructor's work is the difference from a new cluster of the same size.
 """
 
-import json
 import re
-import shlex
-from collections.abc import Callable, Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from core.lib.kube.aliases import aliases_of
-from core.lib.kube.bootstraptokens import SIGNATURE
-from core.lib.kube.manifests import manifest_of, merge_patch, template_of
+from core.lib.kube.manifests import manifest_of, template_of
 from core.lib.kube.node_pools import FIRST_MACHINES, NODE_POOLS, machines_in
 from core.lib.kube.objects import Obj, controller_of, is_deleting
-from core.lib.kube.resources import REGISTRY, Resource
-from core.lib.kube.storage import PROVISIONED_BY
+from core.lib.language import noted
+from core.linux.kernel.encoding import to_text
 from core.linux.network.objects import ListedObjects
 from core.models import ProxyMode
+from core.simulator.engine.creation.clusters import REPLACEABLE_KINDS
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.engine.lifecycle.shape import workers_with_range
-from core.teaching.drills.guard_rails import SCALED, is_rolled_out, pod_spec, pods_of, reference
+from core.teaching.drills.guard_rails import SCALED, is_rolled_out, pod_spec, pods_of
 from core.teaching.drills.reading import WORKERS_MAX
-from core.teaching.drills.setup import DERIVED, IN_EVERY_NAMESPACE, NODES_READY
+from core.teaching.drills.setup import NODES_READY
 from core.teaching.exercise_format.model.lab import Beginning
+from core.teaching.history_scripts import node_files
 from core.teaching.history_scripts.faults import STOPS_API, fault_commands
-from core.teaching.history_scripts.timeline import NOTICE_SECONDS, run
+from core.teaching.history_scripts.object_commands import (
+    argument_of,
+    as_earlier_revision,
+    change_command,
+    create_command,
+    delete_command,
+)
+from core.teaching.history_scripts.timeline import NOTICE_SECONDS, Step, run
+from core.teaching.history_scripts.user_objects import HELM_RELEASE, UserObjects, is_of_chaos_mesh
 from core.teaching.scripts.virtual_cluster import VirtualCluster
 
 WORKER = re.compile(r"node/worker-(\d+)")
-LAST_KINDS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Job", "CronJob", "Pod")
-CLUSTER_INFO = "configmap/cluster-info -n kube-public"  # has the CA, which differs between clusters
-AUTHORITY = "AUTHORITY_OF_THE_CLUSTER"  # stands for that CA, in Base64
-AUTHORITY_DATA = re.compile(r"certificate-authority-data: ([A-Za-z0-9+/=]+)")
-READ_AUTHORITY = (
-    f"kubectl get {CLUSTER_INFO} -o jsonpath={{.data.kubeconfig}} | sed -n 's/.*certificate-authority-data: //p'"
+RESTRICTIONS = (
+    "ResourceQuota",
+    "MutatingWebhookConfiguration",
+    "ValidatingWebhookConfiguration",
+    "ValidatingAdmissionPolicyBinding",
 )
+INSTALL_CHAOS_MESH = "kubectl apply -f /usr/share/addons/chaos-mesh.yaml"
+FIRST_KINDS = ("Namespace", "CustomResourceDefinition")
+LAST_KINDS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Job", "CronJob", "Pod")
+
+NO_RELEASES = noted("Helm’s records of its releases")
+NO_FILE = noted("The change to {path} on {node}")
+NO_CHAOS = noted("The experiments of Chaos Mesh")
 
 
 @dataclass(slots=True)
@@ -54,7 +67,8 @@ class Capture:
     has_node_aliases: bool = False
     options: dict[str, Any] = field(default_factory=dict)
     added_machines: list[str] = field(default_factory=list)
-    omitted: list[str] = field(default_factory=list)  # what the description lacks, as sentences
+    omitted: list[str] = field(default_factory=list)  # what the description lacks
+    in_setup: list[Obj] = field(default_factory=list)  # the objects whose fields `setup` can have, for the filter
 
 
 class Differences(NamedTuple):
@@ -75,10 +89,16 @@ def capture(state: Checkpoint) -> Capture:
         found, parts = shape_of(cluster), cluster.look().parts
         if found.workers > WORKERS_MAX or found.has_node_aliases:
             return found
-        own, changed, new_parts = compare_with_new(found, cluster, objects_of)
+        objects = UserObjects(cluster.look().registry.by_name)
+        own, changed, new_parts = compare_with_new(found, cluster, objects)
         found.setup += (change_command(*versions) for versions in changed)
-        for obj in sorted(own.values(), key=lambda obj: obj["kind"] in LAST_KINDS):
-            _add_object(found, cluster, obj)
+        found.in_setup += (now for _, now in changed if now)
+        own = _without_chaos_mesh(found, own)
+        for obj in sorted(own.values(), key=lambda obj: (obj["kind"] in RESTRICTIONS, phase_of(obj))):
+            _add_object(found, cluster, obj, objects.manifest(obj, keeps_address=False))
+        if any(secret.get("type") == HELM_RELEASE for secret in cluster.all("secrets")):
+            found.omitted.append(NO_RELEASES)
+        found.setup += node_files.shared_file_commands(cluster)
         found.setup += terminations(cluster, new_parts)
         _add_faults(found, cluster, [line for obj in own.values() for line in _without_running_pods(cluster, obj)])
     components = (part if part.startswith("node/") else f"component/{part}" for part in new_parts if part in parts)
@@ -102,10 +122,10 @@ def shape_of(cluster: VirtualCluster) -> Capture:
 def compare_with_new(
     found: Capture,
     cluster: VirtualCluster,
-    read: Callable[[VirtualCluster], dict[str, Obj]],
+    objects: UserObjects,
     without: tuple[str, ...] = (),
 ) -> Differences:
-    """Add the node pools, and the commands that change the machines of a new cluster. `read` is like `objects_of`."""
+    """Add the node pools, and the commands that change the machines of a new cluster."""
     parts, row = cluster.look().parts, cluster.cluster
     for pool in cluster.all(NODE_POOLS) if row.options.autoscale else ():
         found.objects.append(manifest := manifest_of(pool))
@@ -117,8 +137,8 @@ def compare_with_new(
     )
     with VirtualCluster.create(beginning, row.seed, cluster.now()) as new:
         new.run(NODES_READY)
-        built_in, new_parts = read(new), new.look().parts
-    current = read(cluster)
+        built_in, new_parts = objects.without_owner(new), new.look().parts
+    current = objects.without_owner(cluster)
     if row.options.autoscale:  # a machine that is still pending or starting was not deleted
         built_in = {name: obj for name, obj in built_in.items() if name in current or obj["kind"] != "Node"}
         new_parts = {name: part for name, part in new_parts.items() if name in parts}
@@ -126,10 +146,32 @@ def compare_with_new(
     found.setup += (f"add node/{name}" for name in found.added_machines)
     proxies = row.components.filter(kind="kube-proxy").exclude(mode=ProxyMode.IPTABLES).order_by("target")
     found.setup += (f"switch {proxy.target} {proxy.mode}" for proxy in proxies)
+    for name, obj in current.items():  # no patch can change these, so their manifest replaces them
+        if obj["kind"] in REPLACEABLE_KINDS and name in built_in and _differs(built_in[name], obj):
+            del built_in[name]
     own = {name: obj for name, obj in current.items() if name not in built_in and obj["kind"] != "Node"}
     versions = ((obj, current.get(name)) for name, obj in built_in.items())
-    changed = [(old, now) for old, now in versions if now is None or merge_patch(manifest_of(old), manifest_of(now))]
-    return Differences(own, changed, new_parts)
+    changed = [(old, now) for old, now in versions if now is None or _differs(old, now)]
+    return Differences(own | objects.usually_derived(cluster), changed, new_parts)
+
+
+def _differs(built_in: Obj, current: Obj) -> bool:
+    return manifest_of(built_in) != manifest_of(current)
+
+
+def phase_of(obj: Obj) -> int:
+    """Return when to create an object. Workloads come last, so that their Pods find what they refer to."""
+    return 0 if obj["kind"] in FIRST_KINDS else 2 if obj["kind"] in LAST_KINDS else 1
+
+
+def _without_chaos_mesh(found: Capture, own: dict[str, Obj]) -> dict[str, Obj]:
+    """An experiment would start again with its cluster, before the application that it disturbs."""
+    installed = {name: obj for name, obj in own.items() if is_of_chaos_mesh(obj)}
+    if installed:
+        found.setup.append(INSTALL_CHAOS_MESH)
+    if any(obj["kind"] not in FIRST_KINDS for obj in installed.values()):
+        found.omitted.append(NO_CHAOS)
+    return {name: obj for name, obj in own.items() if name not in installed}
 
 
 def terminations(cluster: VirtualCluster, new_parts: Collection[str]) -> list[str]:
@@ -146,78 +188,22 @@ def _added_machines(cluster: VirtualCluster, new_parts: Collection[str]) -> list
     return sorted({machine.node for machine in machines} - in_pools)
 
 
-def objects_of(cluster: VirtualCluster, resources: Mapping[str, Resource] = REGISTRY) -> dict[str, Obj]:
-    """Return the objects that no controller has created, by their name in a kubectl command."""
-    objects = {
-        _name(obj): _without_controller_fields(obj) if row.kind == "Node" else obj
-        for resource, row in resources.items()
-        if not row.stored_as and (row.kind not in DERIVED or row.kind == "Namespace")
-        for obj in ({"apiVersion": row.api_version, "kind": row.kind, **each} for each in cluster.all(resource))
-        if not obj["metadata"].get("ownerReferences")
-        and PROVISIONED_BY not in obj["metadata"].get("annotations", ())
-        and reference(obj) not in IN_EVERY_NAMESPACE
-        and _name(obj) != "configmap/cluster-autoscaler-status -n kube-system"
-    }
-    if CLUSTER_INFO in objects:
-        objects[CLUSTER_INFO] = _without_own_keys(objects[CLUSTER_INFO], cluster)
-    return objects
-
-
-def _without_own_keys(cluster_info: Obj, cluster: VirtualCluster) -> Obj:
-    """Remove the signatures from `cluster-info`, and replace the CA of its oldest version with AUTHORITY."""
-    data = {key: text for key, text in cluster_info.get("data", {}).items() if not key.startswith(SIGNATURE)}
-    versions = cluster.cluster.revisions.filter(
-        key__endswith="/configmaps/kube-public/cluster-info", value__isnull=False
-    )
-    oldest = versions.order_by("pk").values_list("value", flat=True).first()
-    if authority := AUTHORITY_DATA.search(oldest or ""):
-        data = {key: text.replace(authority[1], AUTHORITY) for key, text in data.items()}
-    return cluster_info | {"data": data}
-
-
-def _without_controller_fields(node: Obj) -> Obj:
-    spec = {key: value for key, value in node["spec"].items() if key not in ("podCIDR", "podCIDRs")}
-    taints = [each for each in spec.pop("taints", ()) if not each["key"].endswith("ClusterAutoscaler")]
-    return node | {"spec": spec | ({"taints": taints} if taints else {})}
-
-
-def _name(obj: Obj) -> str:
-    namespace = obj["metadata"].get("namespace")
-    return f"{reference(obj)} -n {namespace}" if namespace else reference(obj)
-
-
-def argument_of(obj: Obj) -> str:
-    """Return the object as the arguments of a kubectl command. The names of RBAC objects can contain any character."""
-    return _name(obj).replace(reference(obj), shlex.quote(reference(obj)), 1)
-
-
-def quoted_json(value: Any) -> str:
-    """Quote JSON for bash. Two braces in a string would be a variable of the drill."""
-    return shlex.quote(re.sub(r"(?<=\{)\{", r"\\u007b", json.dumps(value, separators=(",", ":"))))
-
-
-def change_command(built_in: Obj, current: Obj | None) -> str:
-    """Return the command that changes or deletes an object of a new cluster."""
-    if current is None:
-        return f"kubectl delete {argument_of(built_in)} --wait=false"
-    patch = merge_patch(manifest_of(built_in), manifest_of(current))
-    quoted = quoted_json(patch).replace(AUTHORITY, f"""'"$({READ_AUTHORITY})"'""")
-    return f"kubectl patch {argument_of(built_in)} --type=merge -p {quoted}"
-
-
-def _add_object(found: Capture, cluster: VirtualCluster, obj: Obj) -> None:
+def _add_object(found: Capture, cluster: VirtualCluster, obj: Obj, manifest: Obj) -> None:
     """A Deployment starts with its previous revision, so that a stuck rollout keeps its old Pods and can be undone."""
-    found.objects.append(manifest := manifest_of(obj))
+    if obj["kind"] in ("Pod", "Deployment"):
+        found.in_setup.append(obj)
+    if obj["kind"] == "Pod" and obj["metadata"]["namespace"] != "default":  # it needs its namespace's ServiceAccount
+        found.setup.append(create_command(manifest))
+    else:
+        found.objects.append(manifest)
     if is_deleting(obj):
-        found.setup.append(f"kubectl delete {argument_of(obj)} --wait=false")
+        found.setup.append(delete_command(argument_of(obj)))
     if obj["kind"] != "Deployment" or (previous := previous_revision(cluster, obj)) is None:
         return
     is_done = is_rolled_out(obj, cluster.all("pods", obj["metadata"]["namespace"]))
     if is_done and _repositories(previous) != _repositories(obj):  # the guard rails would demand the old application
         return
-    patch = [{"op": "replace", "path": "/spec/template", "value": template_of(obj)}]
-    manifest["spec"]["template"] = template_of(previous)
-    found.setup.append(f"kubectl patch {argument_of(obj)} --type=json -p {quoted_json(patch)}")
+    found.setup.append(as_earlier_revision(manifest, previous))
     if not is_done:
         found.repair.append(f"kubectl rollout undo {argument_of(obj)}")
 
@@ -249,7 +235,7 @@ def _without_running_pods(cluster: VirtualCluster, obj: Obj) -> Iterator[str]:
     namespace = obj["metadata"]["namespace"]
     placed = sum("nodeName" in pod["spec"] for pod in pods_of(obj, cluster.all("pods", namespace)))
     if obj["kind"] == "Pod" and "nodeName" not in obj["spec"]:
-        yield f"kubectl delete {argument_of(obj)} --now && printf %s {quoted_json(manifest_of(obj))} | kubectl create -f -"
+        yield f"kubectl delete {argument_of(obj)} --now && {create_command(manifest_of(obj))}"
     elif (
         obj["kind"] != "Pod"
         and placed < obj["spec"]["replicas"]
@@ -260,9 +246,23 @@ def _without_running_pods(cluster: VirtualCluster, obj: Obj) -> Iterator[str]:
 
 def _add_faults(found: Capture, cluster: VirtualCluster, replacements: list[str]) -> None:
     """The faults that can stop the API come after the last kubectl command, and are repaired first."""
-    faults = list(fault_commands(cluster))
+    faults, edits = list(fault_commands(cluster)), list(_file_edits(found, cluster))
     found.setup += (fault.inject for fault in faults if not fault.repair)
     lines = [fault.inject for fault in faults if fault.repair]
-    found.setup += [line for line in lines if not STOPS_API.match(line)]
-    found.setup += [*replacements, *filter(STOPS_API.match, lines), *[run(NOTICE_SECONDS)] * bool(lines)]
+    if edits:  # one can have stopped the component already
+        lines = [f"{line} || true" if line.startswith("kill ") else line for line in lines]
+    steps = [*edits, *(Step(0, (line,), bool(STOPS_API.match(line))) for line in lines)]
+    found.setup += (command for step in steps if not step.stops_api for command in step.commands)
+    found.setup += replacements
+    found.setup += (command for step in steps if step.stops_api for command in step.commands)
+    if steps:
+        found.setup.append(run(NOTICE_SECONDS))
     found.repair[:0] = [fault.repair for fault in faults if fault.repair]
+
+
+def _file_edits(found: Capture, cluster: VirtualCluster) -> Iterator[Step]:
+    for node, edit in node_files.net_edits(cluster):
+        if step := node_files.edit_step(cluster, node, edit):
+            yield step._replace(commands=(*step.commands, run(node_files.EFFECT_SECONDS)))
+        else:
+            found.omitted.append(NO_FILE.format(path=to_text(edit.path), node=node))

@@ -14,9 +14,7 @@ from core.journal.actors import SENT_BY_PERSON, SENT_FROM_OUTSIDE
 from core.lib.confidential import Value, values_in_text
 from core.lib.confidential.passwords import passwords_in_object
 from core.lib.kube import unreadable
-from core.lib.kube.node_pools import NODE_POOLS
-from core.lib.kube.resources import REGISTRY
-from core.lib.language import speaking, tr
+from core.lib.language import speaking, tr, translate_noted
 from core.models import Cluster, SavedCheckpoint, UserCommand
 from core.models.secret_attempts import record_attempt
 from core.simulator.engine.history.rewind import rewound
@@ -78,11 +76,12 @@ def _script(cluster: Cluster, commands: list[UserCommand]) -> str:
     with VirtualCluster.restore(past.checkpoint) as then:
         then.run(START_SECONDS if past.disks is None else 0)
         start = capture(take(then.cluster, now=then.now()))
-        uncaptured = _uncaptured(then.cluster, start)
+        uncaptured = _edited_nodes(then.cluster, start)
     actions[0].scene.before[:0] = [*start.setup, "settle"] if start.setup else []
     placeholders = _placeholders(cluster, start, commands)
     hide = placeholders.text
     start.objects, lost = with_placeholders(start.objects, placeholders)
+    lost += start.omitted
     for scene in (action.scene for action in actions):
         scene.command, *scene.before = map(hide, [scene.command, *scene.before])
     actions = with_other_writes(cluster, actions, placeholders)
@@ -99,7 +98,9 @@ def _script(cluster: Cluster, commands: list[UserCommand]) -> str:
     missing = (*uncaptured, *unrepeated(changes_of(cluster, began), replay.changes, hide))
     keys = [hide(key.removeprefix("/registry/")) for key in missing]
     notes = [tr("a change to {object} that no scene repeats", object=key) for key in keys]
-    return script_text(start, scenes, [*_notes_on_commands(scenes, commands), *notes, *map(hide, lost)])
+    return script_text(
+        start, scenes, [*_notes_on_commands(scenes, commands), *notes, *(hide(translate_noted(note)) for note in lost)]
+    )
 
 
 def _placeholders(cluster: Cluster, start: Capture, commands: list[UserCommand]) -> Placeholders:
@@ -109,7 +110,7 @@ def _placeholders(cluster: Cluster, start: Capture, commands: list[UserCommand])
     written = (orjson.loads(value) for value in writes.values_list("value", flat=True) if value)
     values = [*known.values, *logged_values(commands), *unreadable.chain_each(passwords_in_object, written)]
     values += values_in_text("\n---\n".join(start.setup))
-    return Placeholders(PLACEHOLDER, start.objects, values, known.public)
+    return Placeholders(PLACEHOLDER, [*start.objects, *start.in_setup], values, known.public)
 
 
 def _shorten(scenes: list[Scene], end: int) -> None:
@@ -172,11 +173,7 @@ def _notes_on_commands(scenes: list[Scene], commands: list[UserCommand]) -> Iter
         yield tr("any commands before your last {count}", count=len(commands))
 
 
-def _uncaptured(cluster: Cluster, start: Capture) -> list[str]:
-    """Return the keys of what the script does not start with: custom objects, and the edits of added Nodes."""
-    custom = cluster.objects_now.exclude(resource__in=REGISTRY)
-    if cluster.options.autoscale:  # the script starts with its node pools
-        custom = custom.exclude(resource=NODE_POOLS)
+def _edited_nodes(cluster: Cluster, start: Capture) -> list[str]:
+    """Return the keys of the added Nodes that a user has changed. The script starts without these changes."""
     added = cluster.objects_now.filter(resource="nodes", name__in=start.added_machines)
-    edits = cluster.revisions.filter(SENT_FROM_OUTSIDE, key__in=added.values("key"))
-    return [*custom.values_list("key", flat=True), *edits.values_list("key", flat=True)]
+    return list(cluster.revisions.filter(SENT_FROM_OUTSIDE, key__in=added.values("key")).values_list("key", flat=True))

@@ -12,7 +12,6 @@ from dataclasses import dataclass
 from core.lib.confidential import Value
 from core.lib.kube import unreadable
 from core.lib.kube.objects import Obj
-from core.lib.language import translate_noted
 from core.teaching.placeholders import NO_CONTENT, NO_UNREADABLE, Placeholders
 
 FORM = "redacted{}"  # also valid as Base64, in a name and in a label
@@ -58,13 +57,13 @@ class ExercisePlaceholders(Placeholders):
 
 
 def with_placeholders(objects: list[Obj], placeholders: Placeholders) -> tuple[list[Obj], list[str]]:
-    """Return the objects with placeholders, and the notes on what they lack."""
+    """Return the objects with placeholders, and what they lack, for `translate_noted`."""
     shown, notes = list[Obj](), list[str]()
     for obj in objects:
         name = unreadable.name_of(obj)
         if replaced := placeholders.object(obj):
             shown.append(replaced)
-            notes += (translate_noted(NO_CONTENT.format(key=key, name=name)) for key in placeholders.lost_keys(obj))
+            notes += (NO_CONTENT.format(key=key, name=name) for key in placeholders.lost_keys(obj))
         else:
-            notes.append(translate_noted(NO_UNREADABLE.format(name=name)))
+            notes.append(NO_UNREADABLE.format(name=name))
     return shown, notes

@@ -45,7 +45,7 @@ COMMANDS = {
     NO_PREVOTE: "prevote {target} off",
     "nospace": "fill {target}",
 }
-"""The faults that a drill does not have."""
+"""The faults for which no repair is suggested."""
 
 
 class FaultCommand(NamedTuple):
@@ -87,7 +87,7 @@ def fault_steps(cluster: VirtualCluster, history: History) -> Iterator[Step]:
     for each in events:
         yield Step(each.time, (command_of(each.event),), revision=each.revision + 0.5)
     repeated = {key_of(effect) for each in events for effect in each.effects}
-    for line, since in _active_faults(cluster):
+    for line, _, since in fault_commands(cluster):
         verb, target, argument, *_ = *line.split(" ", 2), ""
         if not (effect := started_by(verb, target, argument)) or key_of(effect) not in repeated:
             yield Step(since, (line,), stops_api=bool(STOPS_API.match(line)))
@@ -111,18 +111,16 @@ def _still_active(events: list[FaultEvent]) -> list[FaultEvent]:
     return [events[number] for number in sorted(kept)]
 
 
-def _active_faults(cluster: VirtualCluster) -> Iterator[tuple[str, float]]:
-    rows = Fault.open(cluster.cluster.pk).filter(kind__in=COMMANDS)
-    roles = {fault.target for fault in rows if fault.kind == TAKEN_OVER}  # a role stops its processes itself
-    for each in fault_commands(cluster):
-        if kind_of(each.inject.removeprefix("kill ")) not in roles:
-            yield each.inject, each.since
-    for fault in rows:
-        yield COMMANDS[fault.kind].format(target=fault.target, peer=fault.peer).strip(), fault.since
-
-
 def fault_commands(cluster: VirtualCluster) -> Iterator[FaultCommand]:
     """Yield the commands of the active faults."""
+    rows = Fault.open(cluster.cluster.pk).filter(kind__in=COMMANDS)
+    roles = {fault.target for fault in rows if fault.kind == TAKEN_OVER}  # a role stops its processes itself
+    yield from (each for each in _common_faults(cluster) if kind_of(each.inject.removeprefix("kill ")) not in roles)
+    for fault in rows:
+        yield FaultCommand(COMMANDS[fault.kind].format(target=fault.target, peer=fault.peer).strip(), "", fault.since)
+
+
+def _common_faults(cluster: VirtualCluster) -> Iterator[FaultCommand]:
     row = cluster.cluster
     members = row.members.values_list("name", "state")
     states = [

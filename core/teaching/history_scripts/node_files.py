@@ -9,15 +9,20 @@ from difflib import SequenceMatcher
 from core.analysis.incidents.file_diffs import CREDENTIAL, SETTINGS
 from core.kubernetes.runtime.node_edits import edits_on, is_same
 from core.kubernetes.runtime.records import FileEdit
+from core.kubernetes.runtime.volume_mounts import NODE
+from core.kubernetes.runtime.volumes import Content
+from core.lib.kube.controlplane import is_control_plane
+from core.lib.kube.objects import key_of
 from core.linux.kernel.encoding import to_text
 from core.linux.kernel.inodes import FILE
-from core.models import Cluster, Component
+from core.models import Cluster, Component, VolumeContent
 from core.simulator.engine.nodes.disks import load_disk
 from core.teaching.history_scripts.timeline import Step
 from core.teaching.scripts.virtual_cluster import VirtualCluster
 
 EFFECT_SECONDS = 2  # an edit comes this much earlier, so that it stops its component before a `kill` could
 CLOCK_ERROR = 1e-3  # seconds by which the clock of a node can differ
+SHARED_MAX = 4096  # bytes
 STOPS_API = re.compile(r"apiserver|etcd")
 UNITS = {
     "kubelet": ("kubelet", re.compile(r"kubelet")),
@@ -37,6 +42,36 @@ def net_edits(cluster: VirtualCluster) -> Iterator[tuple[str, FileEdit]]:
         yield from ((node, edit) for edit in by_path.values() if not is_same(edit.before, edit.after))
 
 
+def shared_file_commands(cluster: VirtualCluster) -> Iterator[str]:
+    """Yield the commands that write the small files of `hostPath` volumes that all workers have, such as a web page.
+
+    A file that differs between the nodes is the data of a program, which writes it again.
+    """
+    pods = (pod for pod in cluster.all("pods") if key_of(pod).namespace != "kube-system")
+    volumes = (volume for pod in pods for volume in pod["spec"].get("volumes", ()))
+    directories = {volume["hostPath"]["path"].rstrip("/") for volume in volumes if "hostPath" in volume}
+    machines = cluster.cluster.components.filter(kind="node").order_by("node").values_list("node", flat=True)
+    workers = [node for node in machines if not is_control_plane(node)] if directories else []
+    rows = VolumeContent.objects.filter(cluster=cluster.cluster, key__in=[NODE + node for node in workers])
+    trees = [Content.from_row(row.data).files for row in rows]
+    for path, inode in sorted(trees[0].items()) if trees and len(trees) == len(workers) else ():
+        directory, lines = path.rpartition("/")[0], to_text(inode.data).splitlines()
+        is_written = inode.kind == FILE and inode.mtime > cluster.cluster.started and directory in directories
+        is_small_text = len(inode.data) <= SHARED_MAX and all(line.isprintable() for line in lines)
+        if is_written and is_small_text and all(is_same(tree.get(path), inode) for tree in trees):
+            yield from (ssh_command(node, f"sudo {_write_command(to_text(path), lines)}") for node in workers)
+
+
+def ssh_command(node: str, line: str) -> str:
+    """Return the command that runs a line on a node."""
+    return f"ssh {node} {shlex.quote(line)}"
+
+
+def _write_command(path: str, lines: list[str]) -> str:
+    folder = shlex.quote(path.rpartition("/")[0])
+    return f"mkdir -p {folder}; printf '%s\\n' {shlex.join(lines)} | sudo tee {shlex.quote(path)}"
+
+
 def edits_between(cluster: Cluster, node: str, start: float, end: float) -> list[FileEdit]:
     """Return the edits that a node has recorded between two cluster times."""
     edits = edits_on(load_disk(cluster.pk, node)).files
@@ -44,7 +79,7 @@ def edits_between(cluster: Cluster, node: str, start: float, end: float) -> list
 
 
 def edit_step(cluster: VirtualCluster, node: str, edit: FileEdit) -> Step | None:
-    """Return the step that repeats an edit, or None if a link cannot have it."""
+    """Return the step that repeats an edit, or None if a script cannot have it."""
     command = edit_command(edit)
     if not command:
         return None
@@ -53,7 +88,7 @@ def edit_step(cluster: VirtualCluster, node: str, edit: FileEdit) -> Step | None
         unit, files = UNITS[component.kind]
         if files.search(edit.path) and component.since >= edit.time:
             lines += ["sudo systemctl daemon-reload", f"sudo systemctl restart {unit} || true"]
-    commands = (f"ssh {node} {shlex.quote('; '.join(lines))}",)
+    commands = (ssh_command(node, "; ".join(lines)),)
     return Step(edit.time - EFFECT_SECONDS, commands, stops_api=bool(STOPS_API.search(edit.path)))
 
 
@@ -74,8 +109,7 @@ def edit_command(edit: FileEdit) -> str:
     if not hunks:
         return f"chmod {edit.after.mode:o} {path}" if edit.before else ""
     if not old:
-        folder = shlex.quote(to_text(edit.path).rpartition("/")[0])
-        return f"mkdir -p {folder}; printf '%s\\n' {shlex.join(new)} | sudo tee {path}"
+        return _write_command(to_text(edit.path), new)
     commands = [each for _, first, last, start, end in hunks for each in _sed(first, last, new[start:end])]
     return f"sed -i {shlex.join(part for each in commands for part in ('-e', each))} {path}"
 

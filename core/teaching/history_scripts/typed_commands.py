@@ -9,6 +9,7 @@ from core.lib.language import tr
 from core.models import UserCommand
 from core.teaching.authoring.solutions.player import WORDS as SOLUTION_WORDS
 from core.teaching.demos.commands import DEMO_WORDS
+from core.teaching.history_scripts.node_files import ssh_command
 from core.teaching.history_scripts.scenes import ASSIGNMENTS, Scene
 from core.teaching.parsing.here_documents import HERE_DOCUMENT
 from core.teaching.scripts.actions import PATH, PATH_MAX
@@ -73,7 +74,7 @@ def typed_commands(log: Iterable[UserCommand]) -> Iterator[Typed]:
             line += "\n" + more.text.partition("# ")[2]  # a node reports each line by itself
             last = more
         if remote:
-            yield Typed(row, last, line, f"ssh {remote[1]} {shlex.quote(on_node + line)}", remote[1])
+            yield Typed(row, last, line, ssh_command(remote[1], on_node + line), remote[1])
         else:
             yield Typed(row, last, line, f"$ {line}" if line.split()[0] in SCRIPT_WORDS else line)
 

@@ -10,9 +10,15 @@ from core.lib.kube.resources import CRDS
 from core.lib.kube.selectors import matches
 from core.lib.kube.wellknown import DELETION_COST, LAST_APPLIED
 from core.simulator.engine.injection.node_drain import DRAIN
-from core.teaching.history_scripts.capture import argument_of, quoted_json
 from core.teaching.history_scripts.endpoint_writes import endpoint_commands, is_managed_slice
 from core.teaching.history_scripts.history import History, Write
+from core.teaching.history_scripts.object_commands import (
+    argument_of,
+    create_command,
+    delete_command,
+    patch_command,
+    quoted_json,
+)
 from core.teaching.history_scripts.shell_names import ShellNames
 from core.teaching.history_scripts.timeline import Step
 from core.teaching.history_scripts.user_objects import UserObjects, is_generated_secret, is_of_chaos_mesh, owners_of
@@ -23,7 +29,6 @@ OF_DEPENDENT = ("generateName", "labels", "ownerReferences")
 CASCADES = {"orphan": "orphan", "foregroundDeletion": "foreground"}  # by their finalizer
 STATUS_BY_SERVER = ("resourcequotas", "poddisruptionbudgets.policy", CRDS)
 """The API server updates the status of these in the name of the user whose request it handles."""
-OWNER_UID = "UID_OF_OWNER_{}"
 
 
 def is_repeated(write: Write) -> bool:
@@ -38,11 +43,6 @@ def writable(obj: Obj) -> Obj:
     metadata["annotations"] = {key: text for key, text in annotations.items() if key not in (LAST_APPLIED, DRAIN)}
     metadata.setdefault("labels", {})
     return clone(obj | {"metadata": metadata})
-
-
-def create_command(manifest: Obj) -> str:
-    """Return the command that creates an object."""
-    return f"printf %s {_with_owners(manifest, key_of(manifest).namespace)} | kubectl create -f -"
 
 
 class WriteCommands:
@@ -87,11 +87,9 @@ class WriteCommands:
         return argument_of(shown)
 
     def _create(self, obj: Obj) -> Iterator[str]:
-        manifest = self._objects.manifest(obj)
+        manifest = self._objects.manifest(obj, keeps_address=not self._is_readable)
         if owners_of(obj):  # its owner's selector needs all labels
             manifest["metadata"] |= {name: value for name, value in obj["metadata"].items() if name in OF_DEPENDENT}
-        if self._is_readable and obj["kind"] == "Service":
-            manifest = manifest_of(manifest)
         if not (shown := self._shown(manifest)):
             return
         is_plain = self._is_readable and not owners_of(obj)
@@ -102,14 +100,14 @@ class WriteCommands:
             return
         argument = self._argument(before, shown)
         if after is None and is_deleting(before) and finalizers_of(before):
-            yield _patch_command(argument, {"metadata": {"finalizers": None}})
+            yield patch_command(argument, {"metadata": {"finalizers": None}})
             return
         flags = [f"--cascade={CASCADES[each]}" for each in finalizers_of(after or before) if each in CASCADES]
         if _is_pod(before) and node_of(before) and not is_finished(before):
             grace = after["metadata"]["deletionGracePeriodSeconds"] if after else 0
             if grace != grace_period(before["spec"]):
                 flags.append(f"--grace-period={grace}" if grace else "--force")
-        yield " ".join(["kubectl delete", argument, "--wait=false", *flags])
+        yield delete_command(argument, *flags)
 
     def _update(self, resource: str, argument: str, old: Obj, new: Obj) -> Iterator[str]:
         patch = merge_patch(old, new)
@@ -124,9 +122,9 @@ class WriteCommands:
         if patch.keys() == {"spec"} and resource.endswith(".apps") and patch["spec"].keys() == {"replicas"}:
             yield f"kubectl scale {argument} --replicas={patch['spec']['replicas']}"
         elif patch:
-            yield _patch_command(argument, patch, key_of(new).namespace)
+            yield patch_command(argument, patch, key_of(new).namespace)
         if status and resource not in STATUS_BY_SERVER:
-            yield f"{_patch_command(argument, {'status': status})} --subresource=status"
+            yield f"{patch_command(argument, {'status': status})} --subresource=status"
 
     def _bind(self, pod: Obj, shown: Obj) -> str:
         metadata = {"name": "POD_NAME", "namespace": key_of(shown).namespace}
@@ -145,23 +143,6 @@ def _is_pod(obj: Obj) -> bool:
 
 def _deletion_of(obj: Obj) -> tuple[bool, int | None]:
     return is_deleting(obj), obj["metadata"].get("deletionGracePeriodSeconds")
-
-
-def _patch_command(argument: str, patch: Obj, namespace: str = "") -> str:
-    return f"kubectl patch {argument} --type=merge -p {_with_owners(patch, namespace)}"
-
-
-def _with_owners(body: Obj, namespace: str) -> str:
-    """Quote a manifest or a patch for bash, with a look-up for the UID of each owner."""
-    body = clone(body)
-    owners = (body.get("metadata") or {}).get("ownerReferences") or []
-    for number, owner in enumerate(owners):
-        owner["uid"] = OWNER_UID.format(number)
-    quoted = quoted_json(body)
-    for owner in reversed(owners):
-        argument = argument_of({"kind": owner["kind"], "metadata": {"name": owner["name"], "namespace": namespace}})
-        quoted = quoted.replace(owner["uid"], f"""'"$(kubectl get {argument} -o jsonpath={{.metadata.uid}})"'""")
-    return quoted
 
 
 def _taint_changes(old: Obj, new: Obj) -> Iterator[str]:

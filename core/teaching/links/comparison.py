@@ -24,8 +24,8 @@ from core.lib.kube.storage import PROVISIONED_BY
 from core.lib.kube.wellknown import TOKEN_SECRET
 from core.lib.language import noted
 from core.simulator.engine.injection.node_drain import DRAIN
-from core.teaching.history_scripts.capture import argument_of
 from core.teaching.history_scripts.endpoint_writes import is_managed_slice
+from core.teaching.history_scripts.object_commands import argument_of
 from core.teaching.history_scripts.shell_names import VARYING_LABELS
 from core.teaching.history_scripts.user_objects import UserObjects, is_generated_secret, is_of_chaos_mesh, owners_of
 from core.teaching.placeholders import Placeholders

@@ -15,7 +15,7 @@ from core.lib.confidential.names import words_of
 from core.lib.confidential.passwords import passwords_in_object
 from core.lib.kube import unreadable
 from core.lib.kube.grouping import group_by
-from core.lib.kube.manifests import manifest_of, template_of
+from core.lib.kube.manifests import manifest_of
 from core.lib.kube.objects import Obj, annotations_of, controller_of, is_deleting, key_of
 from core.lib.kube.pods import is_finished, node_of
 from core.lib.language import noted
@@ -26,16 +26,22 @@ from core.simulator.engine.lifecycle.shape import BadCluster
 from core.simulator.faults.pods import owner_label
 from core.teaching.drills.guard_rails import is_rolled_out
 from core.teaching.history_scripts import capture
-from core.teaching.history_scripts.capture import argument_of, quoted_json
 from core.teaching.history_scripts.earlier_writes import remaining_writes
 from core.teaching.history_scripts.faults import POD, fault_steps
 from core.teaching.history_scripts.history import History, creation_time, deletion_time
 from core.teaching.history_scripts.node_files import edit_step, net_edits
+from core.teaching.history_scripts.object_commands import (
+    argument_of,
+    as_earlier_revision,
+    change_command,
+    create_command,
+    delete_command,
+)
 from core.teaching.history_scripts.original import StoppedCluster
 from core.teaching.history_scripts.shell_names import ShellNames
 from core.teaching.history_scripts.timeline import Step, with_waits
 from core.teaching.history_scripts.user_objects import HELM_RELEASE, UserObjects, is_of_chaos_mesh, uid_of
-from core.teaching.history_scripts.writes import WriteCommands, create_command, is_repeated, writable
+from core.teaching.history_scripts.writes import WriteCommands, is_repeated, writable
 from core.teaching.history_scripts.yaml_text import as_yaml
 from core.teaching.links import limits
 from core.teaching.links.comparison import Scope
@@ -45,20 +51,11 @@ from core.teaching.scripts.virtual_cluster import VirtualCluster
 from core.terminal.kubectl.manifest.documents import DOCUMENTS_MAX
 
 SCALED = ("Deployment", "StatefulSet", "ReplicaSet")
-RESTRICTIONS = (
-    "ResourceQuota",
-    "MutatingWebhookConfiguration",
-    "ValidatingWebhookConfiguration",
-    "ValidatingAdmissionPolicyBinding",
-)
-INSTALL_CHAOS_MESH = "kubectl apply -f /usr/share/addons/chaos-mesh.yaml"
 PLACEHOLDER = "secret-{}"  # also valid in a name or a label
 
 HAS_ALIASES = noted("a link cannot have the node names of a course kit")
 TOO_MANY = noted("a link can have at most {most:d} objects, and this cluster has more")
 NO_SECRET_DATA = noted("The data of Secrets, which is replaced with placeholders")
-NO_RELEASES = noted("Helm’s records of its releases")
-NO_FILE = noted("The change to {path} on {node}")
 NO_FAULT = noted("The fault {name}")
 NO_EXPERIMENT = noted("The remaining steps of the chaos experiment")
 NO_ORDER = noted("The order of your earlier writes and faults")
@@ -104,8 +101,7 @@ def draft_of(cluster: StoppedCluster, history: History, view: str = "", values: 
         raise BadCluster(HAS_ALIASES)
     limits.check_workers(found.workers)
     missing_addons = cluster.cluster.missing_addons
-    own, changed, new_parts = capture.compare_with_new(found, past, objects.without_owner, missing_addons)
-    own |= objects.usually_derived(past)
+    own, changed, new_parts = capture.compare_with_new(found, past, objects, missing_addons)
     _check_count(own.values())
     limits.check_pods(own.values(), found.workers)
     unowned = objects.without_owner(past)
@@ -128,7 +124,7 @@ def draft_of(cluster: StoppedCluster, history: History, view: str = "", values: 
     draft.objects += filter(None, map(draft.shown, found.objects))
     for built_in, now in changed:
         if now is None or (now := draft.shown(now)):
-            draft.commands.append(capture.change_command(built_in, now))
+            draft.commands.append(change_command(built_in, now))
     names = ShellNames(pods, placeholders.text)
     steps = list(_file_steps(draft, cluster))
     steps += (_with_names(step, names, placeholders) for step in faults)
@@ -154,7 +150,7 @@ def _with_names(step: Step, names: ShellNames, placeholders: Placeholders) -> St
 
 def _check_count(objects: Iterable[Obj]) -> None:
     """Refuse before the search for confidential values. The script can create Pods, restrictions and experiments."""
-    count = sum(obj["kind"] not in ("Pod", *RESTRICTIONS) and not is_of_chaos_mesh(obj) for obj in objects)
+    count = sum(obj["kind"] not in ("Pod", *capture.RESTRICTIONS) and not is_of_chaos_mesh(obj) for obj in objects)
     if count > DOCUMENTS_MAX:
         raise BadCluster(TOO_MANY.format(most=DOCUMENTS_MAX))
 
@@ -180,7 +176,7 @@ def _placeholders(
 
 def _is_late_restriction(cluster: VirtualCluster, obj: Obj) -> bool:
     """Return whether the object could reject Pods that are older than it, such as those of its own webhook."""
-    if obj["kind"] not in RESTRICTIONS:
+    if obj["kind"] not in capture.RESTRICTIONS:
         return False
     pods = (pod for pod in cluster.all("pods", key_of(obj).namespace) if key_of(pod).namespace != "kube-system")
     return any(creation_time(pod) < creation_time(obj) for pod in pods)
@@ -255,13 +251,10 @@ def _add_object(
         return
     draft.objects.append(manifest)
     if is_deleting(obj):
-        draft.commands.append(f"kubectl delete {argument_of(manifest)} --wait=false")
+        draft.commands.append(delete_command(argument_of(manifest)))
     is_rolling = kind == "Deployment" and not is_rolled_out(obj, pods)
     if is_rolling and (previous := _previous_revision(draft, cluster, obj)):
-        patch = quoted_json([{"op": "replace", "path": "/spec/template", "value": template_of(manifest)}])
-        manifest["spec"]["template"] = template_of(previous)
-        since = _rollout_start(cluster, obj)
-        yield Step(since, (f"kubectl patch {argument_of(manifest)} --type=json -p {patch}",))
+        yield Step(_rollout_start(cluster, obj), (as_earlier_revision(manifest, previous),))
     placed = sum(bool(node_of(pod)) for pod in pods)
     if kind in SCALED and faults_end is not None and placed < obj["spec"]["replicas"]:
         manifest["spec"]["replicas"] = placed
@@ -306,14 +299,14 @@ def _file_steps(draft: Draft, cluster: VirtualCluster) -> Iterator[Step]:
         if step and all(draft.placeholders.text(command) == command for command in step.commands):
             yield step
         else:
-            draft.omitted.append(NO_FILE.format(path=to_text(edit.path), node=node))
+            draft.omitted.append(capture.NO_FILE.format(path=to_text(edit.path), node=node))
 
 
 def _chaos_mesh_steps(draft: Draft, cluster: VirtualCluster, objects: list[Obj]) -> Iterator[Step]:
     """Yield the experiments that still have an effect. The faults of other owners have no command."""
     owners = set(Fault.open(cluster.cluster.pk).filter(settings__isnull=False).values_list("peer", flat=True))
     if objects:
-        draft.commands.append(INSTALL_CHAOS_MESH)
+        draft.commands.append(capture.INSTALL_CHAOS_MESH)
     for obj in filter(chaos_mesh.is_chaos_mesh, objects):
         owner = owner_label(owner_of(obj["kind"], key_of(obj)))
         if owner in owners or obj["kind"] == chaos_mesh.SCHEDULE:
@@ -336,7 +329,7 @@ def _omissions(
         keys = unreadable.chain_each(placeholders.lost_keys, [obj])
         yield from (NO_CONTENT.format(key=key, name=unreadable.name_of(obj)) for key in keys)
     if any(secret.get("type") == HELM_RELEASE for secret in cluster.all("secrets")):
-        yield NO_RELEASES
+        yield capture.NO_RELEASES
     if row.programmes.filter(ended=None).exists():
         yield NO_EXPERIMENT
     if row.admission:

@@ -24,7 +24,7 @@ from core.simulator.jobs.work import MeteredDriver, metered
 from core.teaching.drills.jobs import LEAD
 from core.teaching.drills.setup import NODES_READY
 from core.teaching.expressions.cel_context import mark
-from core.teaching.history_scripts.capture import LAST_KINDS
+from core.teaching.history_scripts.capture import phase_of
 from core.teaching.links.description import Description
 from core.teaching.links.limits import ScriptLimits
 from core.teaching.scripts import jobs
@@ -37,7 +37,6 @@ NAME = "link"
 JOB = "link"
 SCRIPT_MINUTES = 30  # of cluster time
 WORK_MAX = 400_000  # units of `core.simulator.jobs.work`
-FIRST_KINDS = ("Namespace", "CustomResourceDefinition")
 
 EXPORTED = noted(
     "{object} has a resourceVersion, so it was exported from a cluster. "
@@ -156,14 +155,10 @@ def create_objects(
     cluster: VirtualCluster, objects: tuple[Obj, ...], on_rejection: Callable[[Obj, ApiError], None]
 ) -> None:
     """Workloads come last, so that their Pods find what they refer to."""
-    phases = group_by(zip(objects, requests_for(objects), strict=True), lambda pair: _phase_of(pair[0]))
+    phases = group_by(zip(objects, requests_for(objects), strict=True), lambda pair: phase_of(pair[0]))
     for _, pairs in sorted(phases.items()):
         responses = cluster.host.transport.execute([request for _, request in pairs])
         for (obj, _), response in zip(pairs, responses, strict=True):
             if isinstance(response, ApiError):
                 on_rejection(obj, response)
         cluster.run(POLL)
-
-
-def _phase_of(obj: Obj) -> int:
-    return 0 if obj["kind"] in FIRST_KINDS else 2 if obj["kind"] in LAST_KINDS else 1

@@ -62,6 +62,7 @@ __all__ = [
 ]  # fmt: skip
 
 BAD_ADDON = noted("unknown add-on {addon!r}; choose from: {names}")
+REPLACEABLE_KINDS = ("StorageClass", "IngressClass", "CSIDriver")  # their fields are immutable
 PREPARED_MAX = 16  # shapes whose prepared state a process keeps
 
 _preparing = threading.Lock()
@@ -85,7 +86,7 @@ def create(
     has_kubeconfig: bool = True,
     known_images_only: bool = False,
     configmaps: Iterable[Obj] = (),
-    manifests: Iterable[Obj] = (),
+    manifests: Collection[Obj] = (),
     is_prepared: bool = False,
 ) -> Cluster:
     """A new cluster with its etcd members, components and first objects. Raises BadCluster.
@@ -94,7 +95,8 @@ def create(
     start     virtual time it begins at (seconds since the Unix epoch); default: the wall clock
     known_images_only  an image that is neither in the catalog nor described cannot be pulled
     configmaps  more ConfigMaps that it starts with
-    manifests   the objects of its exercise, of which this function creates only the node pools
+    manifests   the objects of its exercise, of which this function creates only the node pools. It leaves out a
+                built-in object of the REPLACEABLE_KINDS if they have one with its name.
     is_prepared  a `managed` cluster without `options` starts from the prepared state of its shape (`prepared.py`)
     """
     check(name, members, workers, profile, seed, layout)
@@ -103,8 +105,14 @@ def create(
     pools = first_pools(options, workers, manifests)
     workers = 0 if pools else workers  # those outside any pool
     fields = {"profile": profile, "without": _missing_addons(without)}
-    state = None
-    if is_prepared and layout == Cluster.Layout.MANAGED and options == NO_OPTIONS and not _aliases(images).nodes:
+    state, classes = None, [obj for obj in manifests if obj.get("kind") in REPLACEABLE_KINDS]
+    if (
+        is_prepared
+        and not classes
+        and layout == Cluster.Layout.MANAGED
+        and options == NO_OPTIONS
+        and not _aliases(images).nodes
+    ):
         with turn(), _preparing:  # in this order, because a caller can hold the turn
             state = _prepare(workers, authority_pem(settings.DATA_DIR), **fields)
     wall = wall_time()
@@ -114,14 +122,14 @@ def create(
         if clock is None:
             pacing.begin(cluster, wall)
         if state is None:
-            _bootstrap(cluster, members, workers, images, clock or WallClock())
+            _bootstrap(cluster, members, workers, images, clock or WallClock(), classes)
         else:
             EtcdMember.objects.bulk_create(initial_members(cluster, members))
             state.apply(cluster)
             _create_objects(cluster, images, clock or WallClock())
         create_pools(cluster, [] if cluster.is_kubeadm else pools)  # kubeadm boots the control plane first
     if cluster.is_kubeadm:
-        _init_with_kubeadm(cluster, members, workers, clock, images, pools)
+        _init_with_kubeadm(cluster, members, workers, clock, images, pools, classes)
     cluster.refresh_from_db()
     announce_creation(cluster)
     if has_kubeconfig:
@@ -166,12 +174,20 @@ def _prepare(workers: int, authority: bytes, **fields: str) -> prepared.Prepared
     return state
 
 
-def _bootstrap(cluster: Cluster, members: int, workers: int, images: Objects, clock: Clock) -> None:
+def _bootstrap(
+    cluster: Cluster, members: int, workers: int, images: Objects, clock: Clock, classes: Collection[Obj] = ()
+) -> None:
     EtcdMember.objects.bulk_create(initial_members(cluster, members))
     Component.objects.bulk_create(control_plane_rows(cluster, members))
     if not cluster.is_kubeadm:
         Component.objects.bulk_create(worker_rows(cluster, workers, _aliases(images)))
-        _create_objects(cluster, [*bootstrap_objects(without=cluster.missing_addons), *images], clock)
+        built_in = _without(bootstrap_objects(without=cluster.missing_addons), classes)
+        _create_objects(cluster, [*built_in, *images], clock)
+
+
+def _without(objects: Objects, replacements: Collection[Obj]) -> Objects:
+    names = {(obj["kind"], obj["metadata"].get("name")) for obj in replacements}
+    return [(resource, obj) for resource, obj in objects if (obj["kind"], obj["metadata"]["name"]) not in names]
 
 
 def _aliases(images: Objects) -> Aliases:
@@ -186,12 +202,19 @@ def _missing_addons(without: Collection[str]) -> str:
 
 
 def _init_with_kubeadm(
-    cluster: Cluster, members: int, workers: int, clock: Clock | None, images: Objects, pools: list[Request]
+    cluster: Cluster,
+    members: int,
+    workers: int,
+    clock: Clock | None,
+    images: Objects,
+    pools: list[Request],
+    classes: Collection[Obj],
 ) -> None:
     """Boot the control plane of a paused cluster, add the workers, and start the clock."""
     config = config_of(cluster)
     try:
-        objects = [*bootstrap_objects(API_ADDRESS, without=cluster.missing_addons), *init_objects(config), *images]
+        built_in = _without(bootstrap_objects(API_ADDRESS, without=cluster.missing_addons), classes)
+        objects = [*built_in, *init_objects(config), *images]
         _create_objects(cluster, objects, ManualClock(config.created))
         kubeadm_init.boot(cluster, members, (clock or WallClock()).wall)
         create_pools(cluster, pools)
