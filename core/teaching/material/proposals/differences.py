@@ -13,7 +13,7 @@ ITEM_KEYS = ("mountPath", "name", "key", "port", "containerPort", "path", "host"
 """The first of these that a list item has identifies it in another version of the object."""
 EXPLICIT = ("path", "metrics", "accessModes", "schedule")
 """An author chooses these even if they equal their default."""
-ASSIGNED = ("clusterIPs", "ipFamilies", "ipFamilyPolicy", "preemptionPolicy", "serviceAccount")
+ASSIGNED = ("clusterIPs", "ipFamilies", "ipFamilyPolicy", "preemptionPolicy", "serviceAccount", "finalizers")
 NOTHING = object()
 
 
@@ -27,13 +27,17 @@ def settings_of(obj: Obj) -> Obj:
 def without_defaults(resource: str, settings: Obj) -> Obj:
     """Return settings without each field that the API server would fill in with the same value."""
     rest = clone(settings)
+    for holder, key in list(_fields(rest)):
+        if key in ASSIGNED:
+            del holder[key]
     complete = _with_defaults(resource, rest)
-    for holder, key in list(_fields(rest)) if complete else ():
-        position = dict(holder)
-        del holder[key]
-        if key not in ASSIGNED and _with_defaults(resource, rest) != complete:
-            holder.clear()
-            holder.update(position)
+    for _ in range(2 if complete else 0):  # a Job gets `completions` only if it also lacks `parallelism`
+        for holder, key in list(_fields(rest)):
+            whole = dict(holder)
+            del holder[key]
+            if _with_defaults(resource, rest) != complete:
+                holder.clear()
+                holder.update(whole)
     return rest
 
 
@@ -62,13 +66,13 @@ def _with_defaults(resource: str, settings: Obj) -> Obj | None:
 
 
 def _fields(tree: Any) -> Iterator[tuple[Obj, str]]:
-    """Yield each key with its mapping, innermost first. The API server fills in no `data`."""
+    """Yield each key with its mapping, innermost first. The API server fills in no `data` or `metadata`."""
     if is_list_of_mappings(tree):
         for item in tree:
             yield from _fields(item)
     elif isinstance(tree, dict):
         for key, value in tree.items():
-            if key not in (*EXPLICIT, "data", "binaryData", "rules"):
+            if key not in (*EXPLICIT, "data", "binaryData", "rules", "metadata"):
                 yield from _fields(value)
                 yield tree, key
 

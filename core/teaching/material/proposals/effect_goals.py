@@ -4,7 +4,6 @@ from collections.abc import Iterator
 
 from core.lib.kube.objects import Obj, controller_of, key_of, labels_of
 from core.lib.kube.pods import containers_of, is_ready, node_of, workload_of
-from core.lib.kube.selectors import set_selector
 from core.lib.kube.wellknown import RESTARTED
 from core.linux.network.reachability import is_active
 from core.teaching.material.proposals.differences import settings_of
@@ -23,6 +22,7 @@ from core.teaching.material.proposals.recorded_step import (
     goal_about,
     in_namespace,
     reference_of,
+    selected_pods,
 )
 from core.teaching.material.proposals.stated_values import is_stated
 
@@ -76,9 +76,11 @@ def _was_touched(change: Change, old: Obj, new: Obj) -> bool:
 
 def _is_restart(old: Obj, new: Obj) -> bool:
     """Return whether the author has restarted a workload, and has not also changed its Pods."""
-    templates = [each["spec"].get("template", {}) for each in (old, new)]
+    templates = [
+        each["spec"]["template"] if each["apiVersion"] == "apps/v1" and "spec" in each else {} for each in (old, new)
+    ]
     times = [each.get("metadata", {}).get("annotations", {}).get(RESTARTED) for each in templates]
-    return times[0] != times[1] and pod_spec_of(old) == pod_spec_of(new)
+    return bool(times[0] != times[1]) and pod_spec_of(old) == pod_spec_of(new)
 
 
 def _outcome(change: Change, name: str) -> Iterator[Candidate]:
@@ -95,7 +97,7 @@ def _uses(change: Change, new: Obj) -> Iterator[Candidate]:
         if reference not in earlier:
             goal = {"uses": reference, "by": workload, **in_namespace(key_of(new).namespace)}
             yield from candidates(goal, Weight.CHOSEN)
-    for name in _renamed_variables(new) - _renamed_variables(change.old or {}):
+    for name in sorted(_renamed_variables(new) - _renamed_variables(change.old or {})):
         tree: Obj = {"spec": {"containers": [{"env": [{"name": name}]}]}}
         for parent in {"pods": (), CRON_JOBS: ("template", "jobTemplate")}.get(change.resource, ("template",)):
             tree = {"spec": {parent: tree}}
@@ -125,16 +127,9 @@ def _spelled(key: str) -> str:
     return "".join(letter if letter.isalnum() else "_" for letter in key.upper())
 
 
-def _selected_pods(step: RecordedStep, service: Obj) -> list[Obj]:
-    if not (selector := service["spec"].get("selector")):
-        return []
-    nearby = (pod for pod in step.after("pods") if key_of(pod).namespace == key_of(service).namespace)
-    return [pod for pod in nearby if set_selector(selector)(labels_of(pod)) and is_active(pod) and is_ready(pod)]
-
-
 def _endpoints(step: RecordedStep, service: Obj) -> Iterator[Candidate]:
     """The workload and the port say what the selector and `targetPort` mean, however a student writes them."""
-    pods = _selected_pods(step, service)
+    pods = selected_pods(step.after, service)
     workloads = {workload_of(pod) for pod in pods}
     goal = goal_about("endpoints", "services", service)
     if len(workloads) == 1:
@@ -158,7 +153,7 @@ def _endpoint_ports(step: RecordedStep, service: Obj) -> set[int]:
 def _endpoint_counts(step: RecordedStep, resource: str, workload: Obj) -> Iterator[Candidate]:
     key = f"{workload['kind']}/{key_of(workload)}"
     for service in step.after("services"):
-        pods = _selected_pods(step, service) if key_of(service).namespace == key_of(workload).namespace else []
+        pods = selected_pods(step.after, service) if key_of(service).namespace == key_of(workload).namespace else []
         if any(workload_of(pod) == key for pod in pods):
             goal = goal_about("endpoints", "services", service, count=len(pods))
             yield Candidate(fields_of(goal)[-1], goal, Weight.INCIDENTAL)
@@ -202,12 +197,8 @@ def _recovered(step: RecordedStep) -> Iterator[Candidate]:
                 yield from candidates(goal_about("ready", resource, old), Weight.EFFECT)
     for service in step.after("services"):
         is_old = find(step.before, "services", service) is not None
-        if is_old and _selected_pods(step, service) and not _selected_pods(_at_start(step), service):
+        if is_old and selected_pods(step.after, service) and not selected_pods(step.before, service):
             yield from _endpoints(step, service)
-
-
-def _at_start(step: RecordedStep) -> RecordedStep:
-    return RecordedStep((), step.before, step.before)
 
 
 def _looks_ready(resource: str, obj: Obj) -> bool:

@@ -7,7 +7,7 @@ import re
 from typing import Any
 
 from core.teaching.material.proposals.goal_fields import GoalField
-from core.teaching.material.proposals.recorded_step import Weight
+from core.teaching.material.proposals.recorded_step import RecordedStep, Weight
 from core.teaching.material.proposals.stated_values import is_label_stated, is_stated
 
 
@@ -25,8 +25,11 @@ COVERED_BY_EFFECTS = _endings(
 """The goals `endpoints` and `uses` test these in a way that accepts more solutions."""
 OFTEN_DIFFERENT = _endings(
     r"(initC|c)ontainers\.(command|args|workingDir|stdin|stdinOnce|tty|ports\.containerPort)",
-    r"tolerations\.(operator|value|effect|tolerationSeconds)",
     r"volumeClaimTemplates\.(apiVersion|kind|metadata\..*|status\..*)",
+    r"spec\.versions\..*",
+    r"metrics\.(type|\w+\.target\.type)",
+    r"jobTemplate\.metadata\.name",
+    r"labels\.kubernetes\.io/metadata\.name",
     r"(scaleTargetRef|fieldRef)\.apiVersion",
     r"annotations\.kubernetes\.io/change-cause",
     *("pathType", "weight", "subPath", "serviceName", r"hostPath\.type", "description"),
@@ -35,22 +38,30 @@ OFTEN_DIFFERENT = _endings(
 SECONDS = r"second|sekunde|\d ?s\b"
 FAILURES = r"retr|attempt|tries|fail|versuch|fehl|wiederhol"
 ONLY_IF_STATED = {
+    _endings("periodSeconds"): r"every|period|interval|alle\b",
+    _endings("initialDelaySeconds"): r"delay|after|wait|first|verzög|nach|warte",
+    _endings("timeoutSeconds"): r"time.?out|within|innerhalb",
     _endings(r"\w+Seconds\w*"): SECONDS,
     _endings(r"\w+Threshold", "backoffLimit"): FAILURES,
     _endings(r"\w+HistoryLimit"): r"histor|keep|behalt",
-    _endings("nodePort", "storageClassName", "restartPolicy", "imagePullPolicy", "clusterIP"): "",
+    _endings("restartPolicy", "imagePullPolicy"): "",
 }
-"""New fields that count if the text has their value, and also their name or the given words."""
+"""New fields that count if the text has their value, and also their name or the given words. The first match applies."""
+ASSIGNED = _endings("nodePort", "storageClassName")
+"""The cluster picks these, unless the author has typed them."""
 LABELS = re.compile(r"(^|\.)metadata\.(labels|annotations)\.")
 READ_ONLY = re.compile(r"read.?only|schreibgeschützt|nur lesend", re.IGNORECASE)
 IMPLIED_LABELS = ("app", "run")
 
 
-def weight_of(field: GoalField, text: str, *, is_new_object: bool, is_new_field: bool) -> Weight:
+def weight_of(field: GoalField, step: RecordedStep, *, is_new_object: bool, is_new_field: bool) -> Weight:
     """Return the weight of a field under `has`."""
     path = ".".join(field.path[1:])
     if COVERED_BY_EFFECTS.search(path):
         return Weight.INCIDENTAL
+    text = step.text
+    if ASSIGNED.search(path):
+        return Weight.CHOSEN if is_stated(field.value, f"{text} {step.script}") else Weight.INCIDENTAL
     is_chosen = not is_new_field or _is_chosen(path, field.path[-1], field.value, text, is_new_object=is_new_object)
     return Weight.CHOSEN if is_chosen else Weight.INCIDENTAL
 

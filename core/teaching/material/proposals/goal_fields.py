@@ -160,6 +160,6 @@ def _merged(tree: Any, leaf: Any, source: Any) -> Any:
         return deepcopy(leaf)
     origin = next(item for item in source if contains(item, leaf[0]))
     for index, item in enumerate(tree):
-        if contains(origin, item):
+        if contains(origin, item) or contains(item, origin):
             return [*tree[:index], _merged(item, leaf[0], origin), *tree[index + 1 :]]
     return [*tree, deepcopy(leaf[0])]

@@ -1,13 +1,15 @@
 """Proposes goals about what is no write: faults, requests, and files in the home directory. Pure."""
 
+import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from core.journal.actors import is_person
+from core.journal.actors import COMPONENTS
 from core.journal.events import ComponentChanged, Intervened, RequestAnswered
 from core.journal.fault_verbs import fault_verb
 from core.lib.kube.objects import key_of
 from core.lib.kube.pods import workload_of
+from core.lib.kube.resources import REGISTRY
 from core.lib.language import tr
 from core.teaching.exercise_format.declared_goals.cel_text import all_of, literal
 from core.teaching.material.proposals.goal_fields import Goal
@@ -20,6 +22,7 @@ EVENT_KINDS = (ComponentChanged.kind, Intervened.kind, RequestAnswered.kind, TRA
 STATES = {"kill": "stopped", "restart": "running", "resume": "running"}
 WRITES = ("drain", "cordon", "uncordon")  # their goals come from the objects
 READING_VERBS = ("get", "list")
+READING_COMMAND = re.compile(r"kubectl\b.*\b(?:get|describe) (.*)")
 CLIENTS = ("curl", "wget")
 
 
@@ -31,8 +34,11 @@ def fault_candidates(step: RecordedStep) -> Iterator[Candidate]:
         verb, target = fault["verb"], fault["target"]
         if verb in STATES and target in components:
             is_last = all(later["target"] != target or later["verb"] not in STATES for later in faults[index + 1 :])
-            if is_last or verb == "kill":
-                yield from candidates({STATES[verb]: target} | ({} if is_last else {"once": True}), Weight.EFFECT)
+            if is_last:
+                yield from candidates({STATES[verb]: target}, Weight.EFFECT)
+            if verb == "kill":  # a kubelet restarts a static Pod, and then only this holds
+                weight = Weight.INCIDENTAL if is_last else Weight.EFFECT
+                yield from candidates({"stopped": target, "once": True}, weight)
         elif verb not in WRITES:
             yield from candidates(_fault_goal(step, fault), Weight.CHOSEN)
 
@@ -49,7 +55,7 @@ def _fault_goal(step: RecordedStep, fault: Event) -> Goal:
     if peer and verb in ("partition", "heal"):
         ends = f"[{literal(target)}, {literal(peer)}]"
         test, target = f"e.target in {ends} && e.peer in {ends}", f"{target}, {peer}"
-    say = tr("Do this in the diagram: {action}", action=tr(fault_verb(verb).to_do, target=target).rstrip(":"))
+    say = tr("Required action: {action}", action=tr(fault_verb(verb).to_do, target=target).rstrip(":"))
     return _event_goal(Intervened.kind, say, f"e.verb == {literal(verb)}", test)
 
 
@@ -79,14 +85,13 @@ def _calls(step: RecordedStep) -> Iterator[Goal]:
 
 def _read(step: RecordedStep, event: Event) -> Goal | None:
     """A goal has no name of an object, because listing the objects shows it too."""
-    is_request = event["kind"] == RequestAnswered.kind and event.get("client") == "kubectl"
-    if not is_request or not is_person(event["actor"]) or event.get("code", 0) >= 400:
+    if event["kind"] != RequestAnswered.kind or event["actor"].startswith(COMPONENTS) or event["code"] >= 400:
         return None
     resource, subresource = event["resource"], event.get("subresource", "")
-    is_side_effect = resource == "events" and "event" not in step.script  # of `kubectl describe`
-    if is_side_effect or not (event["verb"] in READING_VERBS or subresource == "exec"):
+    is_read = event["verb"] in READING_VERBS and not subresource and _is_named(resource, step.script)
+    if not is_read and subresource not in ("log", "exec"):
         return None
-    tests = ["has(e.client)", "e.client == 'kubectl'", f"e.resource == {literal(resource)}"]
+    tests = [f"e.resource == {literal(resource)}", f"!e.actor.startsWith({literal(COMPONENTS)})"]
     if subresource:
         tests.append(f"e.?subresource.orValue('') == {literal(subresource)}")
     if (namespace := event.get("namespace", "")) not in ("", "default"):
@@ -94,6 +99,14 @@ def _read(step: RecordedStep, event: Event) -> Goal | None:
     says = {"log": tr("You have read the log of a Pod"), "exec": tr("You have run a command in a container")}
     say = says.get(subresource) or tr("You have looked at the {resource} with kubectl", resource=resource.split(".")[0])
     return _event_goal(RequestAnswered.kind, say, *tests)
+
+
+def _is_named(resource: str, script: str) -> bool:
+    """Return whether a command asks for a resource. kubectl also reads others, such as Events for `describe`."""
+    row = REGISTRY.get(resource)
+    names = {row.plural, row.singular, *row.short_names} if row else {resource.partition(".")[0]}
+    words = {word for line in READING_COMMAND.findall(script) for word in re.findall(r"[a-z]+", line)}
+    return any(word in names or f"{word}s" in names for word in words)
 
 
 def _event_goal(kind: str, say: str, *tests: str) -> Goal:

@@ -4,6 +4,7 @@ import re
 from typing import Any
 
 from core.lib.kube.objects import Obj
+from core.lib.kube.resources import REGISTRY
 from core.teaching.exercise_format.declared_goals.values import escaped
 from core.teaching.material.proposals.goal_fields import ANY, is_list_of_mappings
 
@@ -18,6 +19,8 @@ WORD = re.compile(r"[\w./:-]*\w")
 
 def loose(tree: Obj, resource: str, old: Obj | None, new: Obj) -> Obj:
     """Return `tree`, which has fields of the version `new`, without free names, Secret values and long texts."""
+    if resource not in REGISTRY:  # the fields of a custom resource can mean anything
+        return {name: _escaped(value) for name, value in tree.items() if (name, value) not in UNSET}
     tree = dict(_rewritten(tree, "", _kept_names(old), _named_ports(new)) or {})
     for name in ("data", "binaryData") if resource in ("configmaps", "secrets") else ():
         is_hidden = resource == "secrets" or name == "binaryData"
@@ -63,6 +66,8 @@ def _rewritten(tree: Any, key: str, kept_names: set[str], named_ports: set[Any])
 
 
 def _escaped(value: Any) -> Any:
+    if isinstance(value, dict):
+        return {key: _escaped(child) for key, child in value.items()}
     if isinstance(value, list):
         return list(map(_escaped, value))
     return escaped(value) if isinstance(value, str) else value
@@ -71,6 +76,8 @@ def _escaped(value: Any) -> Any:
 def _item(item: Obj, key: str, kept_names: set[str]) -> Obj:
     if key == "tolerations" and item.get("key") in ADMISSION_TOLERATIONS and item.get("tolerationSeconds") == 300:
         return {}
+    if key == "tolerations" and "key" in item:  # a toleration has several spellings
+        return {"key": item["key"]}
     is_free = key in FREELY_NAMED and not (key == "containers" and item.get("name") in kept_names)
     return {name: value for name, value in item.items() if name != "name"} if is_free else item
 

@@ -5,8 +5,9 @@ from dataclasses import replace
 from itertools import islice
 from typing import Any
 
-from core.lib.kube.objects import Obj, controller_of, key_of
-from core.lib.kube.pods import workload_of
+from core.lib.kube.objects import Obj, controller_of, key_of, labels_of
+from core.lib.kube.pods import TEMPLATE_HASH, workload_of
+from core.lib.kube.resources import WORKLOADS
 from core.teaching.material.proposals.differences import removed_fields, set_fields, settings_of
 from core.teaching.material.proposals.field_weights import weight_of
 from core.teaching.material.proposals.goal_fields import (
@@ -19,6 +20,7 @@ from core.teaching.material.proposals.goal_fields import (
 )
 from core.teaching.material.proposals.loose_fields import loose
 from core.teaching.material.proposals.recorded_step import (
+    DEPLOYMENTS,
     Candidate,
     Change,
     RecordedStep,
@@ -26,7 +28,9 @@ from core.teaching.material.proposals.recorded_step import (
     candidates,
     find,
     goal_about,
+    selected_pods,
 )
+from core.teaching.material.proposals.stated_values import is_name_stated, is_stated
 
 FIELDS_MAX = 40  # of one object
 AUTOSCALERS, BUDGETS = "horizontalpodautoscalers.autoscaling", "poddisruptionbudgets.policy"
@@ -62,7 +66,8 @@ def name_pattern(step: RecordedStep, change: Change) -> str:
     if _is_generated(obj):
         workload = workload_of(obj).rpartition("/")[2] if change.resource == "pods" and controller_of(obj) else ""
         return f"{workload}-{ANY}" if workload else _generated_prefix(obj) + ANY
-    is_free = change.old is None and change.resource in UNREFERENCED and not step.requires_name(obj)
+    is_named = is_name_stated(obj["kind"], key_of(obj).name, step.text)
+    is_free = change.old is None and change.resource in UNREFERENCED and not is_named
     return ANY if is_free else key_of(obj).name
 
 
@@ -92,8 +97,8 @@ def _set(step: RecordedStep, change: Change, old: Obj | None, new: Obj, name: st
     found = []
     for field in islice(fields_of(goal), FIELDS_MAX):
         is_as_created = old is None and resource != "namespaces" and contains(first, field.goal["has"])
-        weight = weight_of(field, step.text, is_new_object=is_as_created, is_new_field=field.path[1:] not in earlier)
-        found.append(Candidate(field, goal, _weight_in_object(field, weight, tree, is_new=old is None)))
+        weight = weight_of(field, step, is_new_object=is_as_created, is_new_field=field.path[1:] not in earlier)
+        found.append(Candidate(field, goal, _weight_in_object(step, change, field, weight)))
     return found
 
 
@@ -103,6 +108,8 @@ def _with_expected_fields(step: RecordedStep, change: Change, tree: Obj) -> Obj:
     status = settled.get("status") or {}
     if change.resource == "services":
         return tree | {"spec": {"type": change.obj["spec"]["type"]} | tree.get("spec", {})}
+    if change.resource in (DEPLOYMENTS, "statefulsets.apps"):
+        return tree | {"spec": {"replicas": change.obj["spec"]["replicas"]} | tree.get("spec", {})}
     if change.resource == BUDGETS and status.get("expectedPods"):
         return tree | {"status": {"expectedPods": status["expectedPods"]}}
     if change.resource == "persistentvolumeclaims" and status.get("phase") == "Bound":
@@ -110,12 +117,26 @@ def _with_expected_fields(step: RecordedStep, change: Change, tree: Obj) -> Obj:
     return tree
 
 
-def _weight_in_object(field: GoalField, weight: Weight, tree: Obj, *, is_new: bool) -> Weight:
-    """A label that a new workload shares with its Pods counts on the Pods. A headless Service is always chosen."""
-    template = tree.get("spec", {}).get("template", {}) if isinstance(tree.get("spec"), dict) else {}
-    if is_new and field.path[1] == "metadata" and contains(template, field.goal["has"]):
-        return Weight.INCIDENTAL
-    return Weight.CHOSEN if (field.path[-1], field.value) == ("clusterIP", "None") else weight
+def _weight_in_object(step: RecordedStep, change: Change, field: GoalField, weight: Weight) -> Weight:
+    """Correct the weight of a field where it depends on the rest of the object or on the cluster."""
+    path, obj = field.path[1:], change.obj
+    if change.resource == "services" and (path[1:2] == ("selector",) or path[-1] == "targetPort"):
+        has_several_ports = path[-1] == "targetPort" and len(obj["spec"]["ports"]) > 1
+        return weight if selected_pods(step.after, obj) and not has_several_ports else Weight.CHOSEN
+    if change.resource == BUDGETS and path[1:3] == ("selector", "matchLabels"):
+        return Weight.CHOSEN if _is_only_label(step, obj, path[-1], field.value) else weight
+    if change.old is not None or change.resource not in WORKLOADS:
+        return weight
+    if (path, field.value) == (("spec", "replicas"), 1):
+        return Weight.CHOSEN if is_stated(1, step.text) else Weight.INCIDENTAL
+    is_also_on_pods = path[0] == "metadata" and contains(obj["spec"].get("template"), field.goal["has"])
+    return Weight.INCIDENTAL if is_also_on_pods else weight
+
+
+def _is_only_label(step: RecordedStep, obj: Obj, key: str, value: str) -> bool:
+    """Return whether the Pods with a label have no other one by which a student could select them."""
+    nearby = (labels_of(pod) for pod in step.after("pods") if key_of(pod).namespace == key_of(obj).namespace)
+    return all(labels.keys() <= {key, TEMPLATE_HASH} for labels in nearby if labels.get(key) == value)
 
 
 def _removed(step: RecordedStep, change: Change, name: str) -> Iterator[Candidate]:
@@ -132,7 +153,7 @@ def _removed(step: RecordedStep, change: Change, name: str) -> Iterator[Candidat
             goal = goal_about("absent", change.resource, new, name, has=setting)
             field = GoalField(goal, ("has", *path), value)
             is_reference = "volumes" in path or path[-1] == "nodePort"
-            weight = weight_of(field, step.text, is_new_object=False, is_new_field=False)
+            weight = weight_of(field, step, is_new_object=False, is_new_field=False)
             yield from candidates(goal, Weight.INCIDENTAL if is_reference else weight)
 
 

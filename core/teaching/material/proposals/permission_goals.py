@@ -68,7 +68,10 @@ def _split(granted: set[Permission], text: str) -> tuple[set[Permission], set[Pe
     """Whoever can list objects can see all that `get` and `watch` show, so honest solutions differ in these."""
     lists = [each for each in granted if each.verb == "list"]
     implied = {each._replace(verb=verb) for each in lists for verb in ("get", "watch")}
-    required = {each for each in granted if each.verb != "watch" or each not in implied or is_stated("watch", text)}
+    spare = {verb for verb in ("get", "watch") if not is_stated(verb, text)}
+    if not is_stated("list", text):  # "read" needs both `get` and `list`
+        spare.discard("get")
+    required = {each for each in granted if each.verb not in spare or each not in implied}
     return required, implied - required
 
 

@@ -5,10 +5,11 @@ from dataclasses import dataclass
 from enum import IntEnum
 from typing import Any
 
-from core.lib.kube.objects import Obj, is_deleting, key_of
+from core.lib.kube.objects import Obj, is_deleting, key_of, labels_of
+from core.lib.kube.pods import is_ready
 from core.lib.kube.resources import REGISTRY
+from core.lib.kube.selectors import set_selector
 from core.teaching.material.proposals.goal_fields import Goal, GoalField, fields_of
-from core.teaching.material.proposals.stated_values import is_stated
 
 ListObjects = Callable[[str], list[Obj]]
 
@@ -92,15 +93,6 @@ class RecordedStep:
         """Return the changes to some resources."""
         return [change for change in self.changes if change.resource in resources]
 
-    def requires_name(self, obj: Obj) -> bool:
-        """Return whether the text gives an object its name. It may mean another object that has the same name."""
-        name = key_of(obj).name
-        others = (
-            each for resource in (*READY_RESOURCES, "services", "serviceaccounts") for each in self.after(resource)
-        )
-        is_shared = any(key_of(each).name == name for each in (*others, *self.after("namespaces")))
-        return is_stated(name, self.text) and not is_shared
-
 
 def candidates(goal: Goal, weight: Weight) -> Iterator[Candidate]:
     """Yield each field of a goal."""
@@ -127,3 +119,11 @@ def in_namespace(namespace: str) -> Goal:
 def find(objects: ListObjects, resource: str, obj: Obj) -> Obj | None:
     """Return another version of an object."""
     return next((each for each in objects(resource) if key_of(each) == key_of(obj)), None)
+
+
+def selected_pods(objects: ListObjects, service: Obj) -> list[Obj]:
+    """Return the ready Pods that a Service selects."""
+    if not (selector := service["spec"].get("selector")):
+        return []
+    nearby = (pod for pod in objects("pods") if key_of(pod).namespace == key_of(service).namespace)
+    return [pod for pod in nearby if set_selector(selector)(labels_of(pod)) and is_ready(pod) and not is_deleting(pod)]

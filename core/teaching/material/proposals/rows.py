@@ -66,7 +66,7 @@ def with_added(wants: list[Goal], field: GoalField, source: Goal) -> list[Goal]:
     for index, goal in enumerate(wants):
         if subject_of(goal) == subject_of(source):
             return [*wants[:index], with_field(goal, field, source), *wants[index + 1 :]]
-    return [*wants, source if len(fields_of(source)) == 1 else field.goal]
+    return [*wants, source if fields_of(source) == [field] else field.goal]
 
 
 def with_any_value(wants: list[Goal], key: str) -> list[Goal]:

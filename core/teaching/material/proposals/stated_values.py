@@ -52,6 +52,13 @@ def is_label_stated(key: str, value: object, text: str) -> bool:
     return re.search(pattern, text, re.IGNORECASE) is not None
 
 
+def is_name_stated(kind: str, name: str, text: str) -> bool:
+    """Return whether a text names an object, as in "the Role reader" or "an autoscaler called api"."""
+    last_word = re.escape(re.sub(r".*[a-z](?=[A-Z])", "", kind))
+    words = f"{re.escape(kind)}|{last_word}|HPA|PDB|named|called|name it|namens|name"
+    return re.search(rf"\b(?:{words})[\s`*\"'“„]+{re.escape(name)}(?![\w-]|\.\w)", text, re.IGNORECASE) is not None
+
+
 def _spellings(word: str) -> str:
     if word in NUMBER_WORDS:
         return f"{word}s?|{NUMBER_WORDS[word]}"
