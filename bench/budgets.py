@@ -119,6 +119,7 @@ BUDGETS = {
     "import_1000_pods_s": Budget(high=10),
     "link_cpu_s": Budget(high=2),
     "link_fault_cpu_s": Budget(high=2),
+    "proposals_cpu_s": Budget(high=2),
     "application_12_cpu_s": Budget(high=5),
     "application_120_cpu_s": Budget(high=50),
     "prediction_s": Budget(high=3),

@@ -87,6 +87,7 @@ INLINE = {
     "bench.by_hand": {name for name in BUDGETS if name.startswith("by_hand_")},
     "bench.browser_pane": {"browser_cpu_percent"},
     "bench.links": {"link_cpu_s", "link_fault_cpu_s"},
+    "bench.proposals": {"proposals_cpu_s"},
     "bench.applications": {"application_12_cpu_s", "application_120_cpu_s"},
     "bench.outages": {"outage_check_cpu_s"},
     "bench.live_board": {"live_board_cpu_ms", "live_board_hour_cpu_ms"},
