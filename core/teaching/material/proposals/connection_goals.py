@@ -18,7 +18,8 @@ from core.teaching.material.proposals.goal_fields import Goal
 from core.teaching.material.proposals.recorded_step import RecordedStep
 from core.teaching.material.proposals.stated_values import is_stated
 
-Rule = Scope = dict[str, Any]
+Rule = dict[str, Any]
+Scope = dict[str, Any]
 
 DNS = {"namespace": "kube-system", "labels": {"k8s-app": "kube-dns"}}
 DNS_PORTS = ["53/UDP", "53/TCP"]

@@ -29,7 +29,7 @@ from core.teaching.material.proposals.stated_values import is_stated
 JOBS, CRON_JOBS, SLICES = "jobs.batch", "cronjobs.batch", "endpointslices.discovery.k8s.io"
 LOGS_MAX = 3
 CONTROLLERS = {"Deployment": DEPLOYMENTS, "StatefulSet": "statefulsets.apps", "DaemonSet": "daemonsets.apps"}
-REFERENCES = {
+REFERENCES: dict[tuple[str, ...], str] = {
     **dict.fromkeys((("configMapRef", "name"), ("configMapKeyRef", "name"), ("configMap", "name")), "configmap"),
     **dict.fromkeys((("secretRef", "name"), ("secretKeyRef", "name"), ("secret", "secretName")), "secret"),
     ("secret", "name"): "secret",
@@ -76,7 +76,7 @@ def _was_touched(change: Change, old: Obj, new: Obj) -> bool:
 
 def _is_restart(old: Obj, new: Obj) -> bool:
     """Return whether the author has restarted a workload, and has not also changed its Pods."""
-    templates = [
+    templates: list[Obj] = [
         each["spec"]["template"] if each["apiVersion"] == "apps/v1" and "spec" in each else {} for each in (old, new)
     ]
     times = [each.get("metadata", {}).get("annotations", {}).get(RESTARTED) for each in templates]

@@ -12,7 +12,13 @@ FREELY_NAMED = ("containers", "initContainers", "volumes", "volumeMounts", "port
 """The lists in which the author picks any name for an item."""
 ADMISSION_TOLERATIONS = ("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable")
 PROBES = ("readinessProbe", "livenessProbe", "startupProbe")
-UNSET = (("serviceAccountName", "default"), ("resources", {}), ("metadata", {}), ("securityContext", {}), ("spec", {}))
+UNSET: tuple[tuple[str, Any], ...] = (
+    ("serviceAccountName", "default"),
+    ("resources", {}),
+    ("metadata", {}),
+    ("securityContext", {}),
+    ("spec", {}),
+)
 VALUE_MAX = 100  # characters that a student can be expected to repeat exactly
 WORD = re.compile(r"[\w./:-]*\w")
 

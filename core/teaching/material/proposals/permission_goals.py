@@ -31,8 +31,7 @@ def permission_goals(step: RecordedStep, holds: Callable[[Goal], bool]) -> Itera
         fields = _subject_fields(subject) | _present(required=_entries(required), optional=_entries(optional))
         others = [user_of(each).name for each in changed if each != subject and each[0] == "User"]
         choices = (fields | _present(also=others), _subject_fields(subject) | _inexact(required))
-        if goal := next((goal for each in choices if holds(goal := {"permissions": each})), None):
-            yield goal
+        yield from islice(filter(holds, ({"permissions": each} for each in choices)), 1)
 
 
 def role_candidates(step: RecordedStep) -> Iterator[Candidate]:

@@ -72,7 +72,7 @@ def _of_route(route: Obj, gateway: Obj) -> Iterator[Rule]:
     namespace, spec = key_of(route).namespace, route.get("spec", {})
     parents = (Key(each.get("namespace", namespace), each["name"]) for each in spec.get("parentRefs", ()))
     for rule in spec.get("rules", ()) if key_of(gateway) in parents else ():
-        backend = next(iter(rule.get("backendRefs", ())), {})
+        backend: Obj = next(iter(rule.get("backendRefs", ())), {})
         service = Key(backend.get("namespace", namespace), backend.get("name", ""))
         rewrites = any(each["type"] == "URLRewrite" for each in rule.get("filters", ()))
         for match in rule.get("matches") or [{}]:
