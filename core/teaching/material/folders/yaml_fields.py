@@ -91,7 +91,7 @@ def _candidates(text: str, name: str, old: dict[str, Any], new: dict[str, Any]) 
     if root is None:
         yield text + block_yaml(new)
         return
-    if root.flow_style:
+    if not _is_block(root):
         yield _applied(text, [Replacement(_start(root), _end(text, root), flow_yaml(new))])
         return
     yield _applied(text, list(_mapping_changes(text, root, old, new)))

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Mapping
+from io import StringIO
 from typing import Any
 
 import yaml
@@ -71,7 +72,7 @@ def block_yaml(collection: Mapping[Any, Any] | list[Any]) -> str:
 
 
 def _block(collection: dict[Any, Any] | list[Any]) -> str:
-    node = _BlockDumper(None, sort_keys=False).represent_data(collection)
+    node = _BlockDumper(StringIO(), sort_keys=False).represent_data(collection)
     assert isinstance(node, yaml.CollectionNode)
     node.flow_style = False
     return str(yaml.serialize(node, Dumper=_BlockDumper, allow_unicode=True, width=UNLIMITED))

@@ -1,6 +1,7 @@
 """Editing a lab keeps its solution, its set-up and its references consistent with its steps."""
 
 import pytest
+from django.core.management import call_command
 
 from core.teaching.history_scripts.capture import Capture
 from core.teaching.material.folders.folder import CARD_KEY, CannotEdit, UnknownPart
@@ -229,3 +230,17 @@ def test_an_unknown_key_is_refused():
 def test_files_are_only_written_inside_their_folder():
     with pytest.raises(ValueError, match="not a path inside"), written("mine", {"../other": b""}):
         pass
+
+
+@pytest.mark.django_db(transaction=True)
+def test_the_solution_of_a_lab_that_only_the_editor_wrote_plays():
+    folder = open_folder("lab", new_files("lab", "mine", "Mine", Capture(1, 1, "classroom")))
+    folder, task = folder.with_new_part("act")
+    folder, prediction = folder.with_new_part("predict")
+    folder = folder.with_field(prediction, "ask", "Does it work?").with_field(prediction, "answer", "no")
+    folder = folder.with_field(prediction, "choices", {"yes": "Yes", "no": "No"}).moved(prediction, -1)
+    folder = folder.with_field(task, "title", "Create: a ConfigMap").with_script(task, "> kubectl create configmap a")
+    folder = folder.with_field(task, "wants", [{"exists": "configmap/a"}])
+
+    with written("mine", folder.files) as path:
+        call_command("lab", "check", str(path))
