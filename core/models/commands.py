@@ -23,7 +23,7 @@ class StudentCommand(models.Model):
 
 
 class UserCommand(models.Model):
-    """A command of a user who is not a student. Only that user's *Save as demo* reads it."""
+    """A command of a user who is not a student. Only that user's editor of exercises reads it."""
 
     cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="+")
     home = models.ForeignKey("Home", on_delete=models.CASCADE, related_name="+")

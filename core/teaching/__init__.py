@@ -14,7 +14,7 @@ A package imports only those below it:
     exams/, challenges/      timed sets of tasks, and doing the jobs of control loops against Kubernetes
     game_days/               labs in which a chaos experiment spends an error budget
     frozen_submissions/      building the copy of the work that a student hands in
-    uploads/, demo_saving/   uploading a zip of exercises, and *Save as demo*
+    uploads/                 uploading a zip of exercises
     history_scripts/         turning a cluster and its history into manifests and a script
     drills/, demos/          exercises that open with a broken cluster, and scripts for a presenter
     labs/                    the list of labs, and the lab page, which every kind of exercise uses

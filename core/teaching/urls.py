@@ -5,7 +5,6 @@ from dataclasses import replace
 from django.urls import include, path
 
 from core.teaching.applications.views import urls as applications
-from core.teaching.demo_saving import views as demo_saving
 from core.teaching.kinds import paths_of
 from core.teaching.labs import learned_commands, picture_views, study_views, views
 from core.teaching.learning_path import continue_views
@@ -15,7 +14,6 @@ from core.web.common.policies import (
     CLUSTER,
     ENTER,
     EXPORT,
-    KEEP_UNLESS_DRILL,
     MAKE,
     WORK,
     route,
@@ -49,7 +47,6 @@ urlpatterns = [
     route("learn/topics/<slug:topic>/", learn.topic_page, "learn-topic", MAKE, "drills/#follow-the-learning-path"),
     route("labs/", views.labs, "labs", MAKE, "drills/#take-a-lab"),
     route("labs/<slug:lab>/", views.begin, "begin-lab", MAKE),
-    route(f"{CLUSTER}/save-as-demo/", demo_saving.save, "save-demo", KEEP_UNLESS_DRILL, "first-demo/"),
     route(f"{CLUSTER}/lab/", views.lab_page, "lab", WORK, "dashboard/"),
     route(f"{CLUSTER}/lab/step", views.step, "lab-step", replace(WORK, is_polled=True)),
     route(f"{CLUSTER}/lab/commands", learned_commands.commands_page, "lab-commands", WORK),

@@ -22,7 +22,6 @@ async function download(form) {
   if (!name) throw new Error(response.statusText);
   const page = await response.blob();
   saveBlob(page, name);
-  if (form.dataset.saved) return form.dataset.saved;
   const { head } = new DOMParser().parseFromString(await page.text(), 'text/html');
   const warnings = [...head.querySelectorAll('meta[name=warning]')].map((meta) => meta.getAttribute('content'));
   return [tr('Saved {name} ({size} MB).', { name, size: decimal(page.size / 1e6, 1) }), ...warnings].join(' ');
@@ -44,7 +43,7 @@ for (const form of forms) {
     event.stopPropagation(); // or the page would show the progress twice
     const progress = document.createElement('span');
     const busy = isPresenting ? tr('Checking the script…') : tr('Creating the recording…');
-    status.replaceChildren(form.dataset.busy ?? busy, ' ', progress);
+    status.replaceChildren(busy, ' ', progress);
     showJobPosition(() => progress.isConnected, progress);
     if (isPresenting) return addEventListener('pagehide', () => status.replaceChildren());
     setExporting(true);

@@ -10,7 +10,7 @@ outlets:
     routes: [cluster-link]
     code: [core.teaching.links, core.teaching.placeholders]
   saved_demo:
-    routes: [save-demo]
+    routes: [material-download]
     code: [core.teaching.history_scripts]
   read_only_view:
     routes: [stage, snapshot, replay, text, inspect-subject]
@@ -77,7 +77,7 @@ others:
   no content of a cluster:
     [admin-login, login, logout, glossary, manual, manual-page, job-position, trouble, check, kinds, schema, nowhere,
      nothing-here, api-docs, api-openapi, learn, learn-continue, learn-step, learn-topic, labs, material, link,
-     material-download, exercise-link, drills, challenge, demos, classes, new-poll, new-live-drill, watching-status, watching-notice,
+     exercise-link, drills, challenge, demos, classes, new-poll, new-live-drill, watching-status, watching-notice,
      live-fault-form, class-fault-fields, class-settings, class-images, class-kit, class-campus, assign-topics, weights,
      week, assignment, exam-tasks, confirm-totals, import-roster, access-words, add-student, join, join-class, my-labs,
      live-drill, live-invitation, live-team, ballot, word, oidc-login, oidc-callback, lti-login, lti-launch, lti-keys,

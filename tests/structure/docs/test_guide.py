@@ -50,7 +50,7 @@ def test_each_suggested_fault_can_be_injected_and_ended():
 
 def test_the_example_demo_needs_no_expression_and_its_captions_are_true(tmp_path):
     path = tmp_path / "cafe.txt"
-    path.write_text(re.search(r"```text\n(.*?)```", section("first-demo.md", "Write a demo"), re.DOTALL)[1])
+    path.write_text(re.search(r"```text\n(.*?)```", section("reference/scripts.md", "Demo scripts"), re.DOTALL)[1])
     script, placements = load_script(path), []
     assert not any(scene.arguments("within") or scene.arguments("let") for scene in script.acts)
     with VirtualDemo(script) as demo:

@@ -5,8 +5,10 @@ A function in `OUTLETS` types the commands of a `Planting`, and yields each rout
 
 from collections.abc import Callable, Iterator
 from contextlib import closing
+from io import BytesIO
 from itertools import product
 from urllib.parse import quote
+from zipfile import ZipFile
 
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
@@ -14,7 +16,7 @@ from django.urls import reverse
 
 from core.analysis.resilience.results import Options
 from core.lib.releases import CURRENT_RELEASE
-from core.models import AssignmentWork, Cluster, Enrollment, FrozenSubmission, Projection, ResilienceRun
+from core.models import AssignmentWork, Cluster, Enrollment, ExerciseDraft, FrozenSubmission, Projection, ResilienceRun
 from core.simulator.jobs.protocol import LOCAL
 from core.teaching.classes.submissions.contents import objects_of
 from core.web.common.access.rights import Permission
@@ -31,7 +33,7 @@ from tests.support.teaching.classroom.live_debrief import PLAIN_DRILL, Debriefin
 from tests.support.teaching.classroom.people import address_of
 from tests.support.teaching.classroom.submissions import hand_in
 from tests.support.teaching.classroom.watching import HTMX, assistant, flush, shells_in
-from tests.support.teaching.labs.saving_demos import save, wait
+from tests.support.teaching.labs.saving_demos import wait
 from tests.support.terminal.workstation.learner import learner_at
 from tests.support.traffic.clusters import view_of
 from tests.support.web.dashboard.recorded_site import in_virtual_time
@@ -64,9 +66,13 @@ def link(planting: Planting) -> Pages:
 
 
 def saved_demo(planting: Planting) -> Pages:
-    response = save(Client(), world_after(planting.commands))
+    world, browser = world_after(planting.commands), Client()
+    browser.post(reverse("material-new"), {"kind": "demo", "cluster": world.cluster.name})
+    draft = ExerciseDraft.objects.get()
+    response = browser.post(reverse("material-do", args=[draft.pk, "past-commands"]))
     assert response.status_code == 200, response.text
-    yield "save-demo", response.text
+    with ZipFile(BytesIO(browser.get(reverse("material-download", args=[draft.pk])).content)) as archive:
+        yield "material-download", "\n".join(archive.read(name).decode() for name in archive.namelist())
 
 
 def read_only_view(planting: Planting) -> Pages:

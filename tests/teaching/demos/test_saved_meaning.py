@@ -1,4 +1,4 @@
-"""Save as demo keeps the result of each command, and lists whatever it leaves out."""
+"""A demo of past commands keeps the result of each command, and lists whatever it leaves out."""
 
 import json
 import re
@@ -16,7 +16,15 @@ from core.teaching.history_scripts import demo_job
 from core.teaching.history_scripts.capture import capture
 from core.teaching.scripts.virtual_cluster import START, VirtualCluster
 from core.terminal.workstation import user_log
-from tests.support.teaching.labs.saving_demos import enter, omissions, played, save, saved_in_this_process, wait
+from tests.support.teaching.labs.saving_demos import (
+    enter,
+    omissions,
+    past_commands,
+    played,
+    save,
+    saved_in_this_process,
+    wait,
+)
 from tests.support.terminal.workstation.learner import learner_at
 from tests.support.web.dashboard.hand import kubectl
 from tests.support.world import World
@@ -128,7 +136,7 @@ def test_what_came_before_the_reset_is_kept_or_listed(client, tmp_path):
         wait(world, 5)
         forks.reset(world.cluster, take(world.cluster, past=checkpoints.PAST))
         shell.run("echo $COLOR; kubectl get nodes")
-    response = client.post(f"/clusters/{world.cluster.name}/save-as-demo/")
+    response = past_commands(client, world.cluster)
     assert "extra-9" in played(response, tmp_path)[-1][1], response.text
     assert "\n> switch kube-proxy/worker-1 userspace\n" in response.text
     assert [each.removeprefix("a change to ").split()[0] for each in listed(response)] == [

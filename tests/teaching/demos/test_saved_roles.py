@@ -1,4 +1,4 @@
-"""Save as demo repeats what you did in a role's card."""
+"""A demo of past commands repeats what you did in a role's card."""
 
 import pytest
 

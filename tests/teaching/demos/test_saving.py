@@ -1,4 +1,4 @@
-"""Save as demo, from a terminal session to a script that plays."""
+"""Past commands as a demo, from a terminal session to a script that plays."""
 
 import re
 from base64 import b64encode
@@ -6,7 +6,7 @@ from base64 import b64encode
 import pytest
 
 from core.lib.releases import CURRENT_RELEASE
-from core.models import Cluster, LabRun, StudentCommand, UserCommand
+from core.models import Cluster, StudentCommand, UserCommand
 from core.simulator.engine.history import checkpoints, forks
 from core.simulator.engine.injection.node_drain import drain, stop_drain
 from core.simulator.engine.lifecycle.checkpoint import take
@@ -19,7 +19,15 @@ from core.teaching.history_scripts.capture import capture
 from core.teaching.history_scripts.typed_commands import INTERACTIVE
 from core.terminal.workstation import user_log
 from core.terminal.workstation.home import home_of_user
-from tests.support.teaching.labs.saving_demos import enter, omissions, played, save, saved_in_this_process, wait
+from tests.support.teaching.labs.saving_demos import (
+    enter,
+    omissions,
+    past_commands,
+    played,
+    save,
+    saved_in_this_process,
+    wait,
+)
 from tests.support.terminal.workstation.learner import learner_at
 from tests.support.web.dashboard.hand import kubectl
 from tests.support.world import World
@@ -119,7 +127,7 @@ def test_script_has_only_your_commands_since_the_reset(client, tmp_path, django_
         shell.run("typo")  # the manifest then has only a comment
     with learner_at(world, home=home_of_user(django_user_model.objects.create_user("other"))) as shell:
         shell.run("echo other")
-    response = client.post(f"/clusters/{world.cluster.name}/save-as-demo/")
+    response = past_commands(client, world.cluster)
     assert [output for _, output in played(response, tmp_path)] == ["kept"]
 
 
@@ -271,18 +279,3 @@ def test_interactive_commands_are_recognized():
     omitted = ["k edit deploy web", "kubectl exec -it web -- sh", "kubectl logs -f web", "kubectl port-forward web 80"]
     included = ["kubectl exec -it web -- ls", "kubectl apply -f a", "kubectl port-forward web 80 &", "kubectl top pods"]
     assert list(filter(INTERACTIVE.search, omitted + included)) == omitted
-
-
-def test_saving_needs_an_instructor_and_no_hidden_fault(client, settings, django_user_model):
-    cluster = World(members=1, workers=0).cluster
-    url = f"/clusters/{cluster.name}/save-as-demo/"
-    assert url in client.get(f"/clusters/{cluster.name}/").text
-    assert "Download the script" in client.get(url).text
-    run = LabRun.objects.create(cluster=cluster, fog={"scheduler": "hidden"})
-    assert "hides a fault" in client.post(url).context["refusal"]
-    run.delete()
-    settings.IS_SHARED = True
-    client.force_login(owner := django_user_model.objects.create_user("owner"))
-    Cluster.objects.update(owner=owner)
-    response = client.post(url)
-    assert (response.status_code, response.context["refusal"]) == (403, "Only an instructor can save a demo.")

@@ -4,6 +4,7 @@ from contextvars import copy_context
 
 from django.core.management import call_command
 from django.http import HttpResponse
+from django.urls import reverse
 
 from core.models import Cluster, UserCommand
 from core.simulator.engine.lifecycle.checkpoint import take
@@ -11,6 +12,8 @@ from core.simulator.jobs.protocol import send_result
 from core.teaching.demos.script import read_script
 from core.teaching.demos.virtual import VirtualDemo
 from core.teaching.history_scripts import demo_job
+from core.teaching.history_scripts.demos import demo_of
+from core.teaching.history_scripts.jobs import Refused
 
 
 def enter(world, shell, *lines):
@@ -26,7 +29,16 @@ def wait(world, seconds):
 
 def save(client, world):
     wait(world, 5)
-    return client.post(f"/clusters/{world.cluster.name}/save-as-demo/")
+    return past_commands(client, world.cluster)
+
+
+def past_commands(client, cluster):
+    """Return the script that the editor gets for the client's user, or the refusal with the status 400."""
+    request = client.get(reverse("glossary")).wsgi_request
+    try:
+        return HttpResponse(demo_of(request, cluster))
+    except Refused as error:
+        return HttpResponse(str(error), status=400)
 
 
 def saved_in_this_process(world):

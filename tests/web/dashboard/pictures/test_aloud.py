@@ -94,7 +94,6 @@ PAGES = {
     "drills/save.html": (f"{STAGE}save-as-drill/", "laptop"),
     "glossary/page.html": ("glossary/", "phone"),
     "labs/demos.html": ("demos/", "laptop"),
-    "labs/save_demo.html": (f"{STAGE}save-as-demo/", "laptop"),
     "manual/index.html": ("manual/", "laptop"),
     "manual/page.html": ("manual/own-kubectl/", "phone"),
     "manual/search.html": ("manual/?q=etcd+restore", "screen"),
