@@ -302,7 +302,7 @@ class Advisor:
 
     def _difference(self, goal: Expression) -> Advice | None:
         variables = {name: VARIABLES[name].read(self.context, goal) for name in goal.names & {"objects", "history"}}
-        found = differences.difference(goal.program.tree, variables, self._is_changed)
+        found = differences.difference(goal.program.tree, variables, self._is_changed, is_generated=goal.is_generated)
         if (obj := found.obj) is None:
             return self._describe(found, {}) if found.sentence == differences.COUNT else None
         if found.path[:1] == ("spec",) and "nodeName" not in found.path and (owner := self._deployment_of(obj)):

@@ -4,7 +4,7 @@
 """
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any, NamedTuple
 
 from core.lib.apimachinery.cel import CostLimitExceeded
@@ -61,9 +61,13 @@ class Difference(NamedTuple):
         return self.path[:1] == ("status",) or (self.sentence, self.path) == (NO_FIELD, ("spec", "nodeName"))
 
 
-def difference(tree: Node, variables: Mapping[str, Any], is_changed: Callable[[Obj], bool]) -> Difference:
+def difference(
+    tree: Node, variables: Mapping[str, Any], is_changed: Callable[[Obj], bool], *, is_generated: bool = False
+) -> Difference:
     """Compare the first false operand that reads only `variables`. `is_changed` recognizes the student's objects."""
-    search = Search(Scope(PartEvaluator({"connect": lambda *ends: []}), variables), is_changed)
+    search = Search(
+        Scope(PartEvaluator({"connect": lambda *ends: []}), variables), is_changed, is_generated=is_generated
+    )
     try:
         with counting(StepCounter(limit=STEPS_MAX)):
             for node in operands(tree):
@@ -77,11 +81,15 @@ def difference(tree: Node, variables: Mapping[str, Any], is_changed: Callable[[O
 
 @dataclass(frozen=True, slots=True)
 class Search:
-    """`paths` says where the variable of each macro lies in the object that is compared."""
+    """`paths` says where the variable of each macro lies in the object that is compared.
+
+    An author writes `containers[0]` for the only container. An expression that `is_generated` has `exists` there.
+    """
 
     scope: Scope
     is_changed: Callable[[Obj], bool]
     paths: Mapping[str, Path] = field(default_factory=dict)
+    is_generated: bool = False
 
     def holds(self, node: Node) -> bool:
         """Return whether a condition is true."""
@@ -118,8 +126,8 @@ class Search:
 
     def _with(self, name: str, value: Any, path: Path | None) -> Search:
         paths = {} if path == () else dict(self.paths)
-        return Search(
-            self.scope.bind(name, value, ""), self.is_changed, paths if path is None else paths | {name: path}
+        return replace(
+            self, scope=self.scope.bind(name, value, ""), paths=paths if path is None else paths | {name: path}
         )
 
     def _path(self, node: Node) -> Path | None:
@@ -171,6 +179,8 @@ class Search:
             return best._replace(sentence=NOT_IN_EVERY_ENTRY)
         if _is_computed(items) and best.sentence in (VALUE, UNMET):
             return Difference(OTHER_VALUE, best.path)
+        if self.is_generated and _key(items) == "containers" and len(entries) == 1:
+            return best
         first = searches[0]._path(operands(condition)[0])
         if macro.value == "exists" and best.sentence == VALUE and best.path == first:  # it may be another entry
             values = sorted({each.found for each in found if each.sentence == VALUE})

@@ -94,8 +94,8 @@ def test_unmet_goal_names_the_difference(tmp_path):
         feedback = shown(player, f"kubectl run big --image=nginx --overrides='{limited}'", "run 15s")
     assert "ports.targetPort set to “80”, but this goal needs “8080”" in feedback
     assert "replicas set to “2”, but this goal needs “3”" in feedback
-    assert "“nginx:1.27”" in feedback
-    assert "limits.memory set to “1Gi”. It has “64Mi”" in feedback
+    assert "image set to “nginx:1.27”, but this goal needs “nginx:1.28”" in feedback
+    assert "limits.memory set to “64Mi”, but this goal needs “1Gi”" in feedback
     assert "The Service api has 2 ready endpoints." in feedback
     assert "to the target port 80, which" in feedback
     assert "The Deployment api does not use" in feedback
