@@ -6,7 +6,7 @@ from typing import Any, ClassVar
 from core.lib.language import marked, noted, tr
 from core.teaching.exercise_format.declared_goals.sentences import describe
 from core.teaching.material.editor import fields, goal_forms, goals, predictions
-from core.teaching.material.editor.commands import commands_of
+from core.teaching.material.editor.commands import commands_of, without_command
 from core.teaching.material.editor.edit import Edit
 from core.teaching.material.editor.editor import Action, Editor
 from core.teaching.material.editor.fields import TextField, list_in
@@ -42,9 +42,10 @@ class LabEditor(Editor):
         return FIELDS.get(name) or super().field(name)
 
     def actions(self) -> dict[str, Action]:
-        """Add the actions for views and predictions."""
+        """Add the actions for views, set-ups and predictions."""
         return super().actions() | {
             "keep-view": _keep_view,
+            "delete-setup-command": _delete_setup_command,
             "add-choice": predictions.add_choice,
             "delete-choice": predictions.delete_choice,
             "choose-answer": predictions.choose_answer,
@@ -60,7 +61,7 @@ class LabEditor(Editor):
             "part": part,
             "preview": html(part.text),
             "hints": list_in(part.fields, "hints"),
-            "has_view": bool(stored_view(part.fields)),
+            "setup": commands_of(_setup_of(part)),
             "is_task": part.kind in TASKS,
         }
         if part.kind in TASKS:
@@ -70,8 +71,13 @@ class LabEditor(Editor):
         return context
 
     def view(self, edit: Edit) -> dict[str, Any]:
-        """A step's fields replace those of the lab."""
-        return stored_view(edit.folder.card) | ({} if edit.key == CARD_KEY else stored_view(edit.part.fields))
+        """A step's fields replace those of the lab. A step without a level keeps that of the step before it."""
+        card, level = stored_view(edit.folder.card), "application"
+        view = card
+        for part in edit.folder.parts[: edit.folder.index_of(edit.key) + 1] if edit.key else ():
+            view = card | stored_view(part.fields)
+            level = view.get("level", level)
+        return {"level": level} | view
 
     def position(self, edit: Edit) -> str:
         """Steps have the same start if no command lies between them."""
@@ -132,12 +138,26 @@ def _position(folder: ExerciseFolder, key: str, *, is_solved: bool) -> str:
     commands: list[str] = []
     for part in folder.parts:
         is_last = key in (part.key, CARD_KEY)
-        scripts = [str(part.fields.get("setup") or ""), part.script if is_solved or not is_last else ""]
+        scripts = [_setup_of(part), part.script if is_solved or not is_last else ""]
         commands += [each.text + each.input for script in scripts for each in commands_of(script)]
         if is_last:
             break
     changes = [command for command in commands if not command.startswith("answer ")]
     return sha256(repr(changes).encode()).hexdigest()
+
+
+def _setup_of(part: Part) -> str:
+    return str(part.fields.get("setup") or "")
+
+
+def _delete_setup_command(edit: Edit) -> None:
+    def delete(folder: ExerciseFolder) -> ExerciseFolder:
+        setup = without_command(_setup_of(folder.part(edit.key)), edit.value)
+        if commands_of(setup):
+            return folder.with_field(edit.key, "setup", setup)
+        return folder.with_field(edit.key, "setup", None).with_field(edit.key, "hide_setup", None)
+
+    edit.change(delete, undo=noted("You deleted a command."))
 
 
 def _keep_view(edit: Edit) -> None:
