@@ -86,11 +86,11 @@ export class Autosave {
     this.failure = result.failure ?? '';
     if (result.refusal && text.value === value) text.refusal = result.refusal;
     if (result.failure || result.refusal) return;
-    const { kept = '', version = 0 } = result;
+    const { kept = '', stored = value, version = 0 } = result;
     const field = this.fields.find((each) => this.textOf(each) === text);
     this.version = version;
-    this.texts.confirm(text, value, kept);
-    if (field) showSaved(field, value, kept);
+    this.texts.confirm(text, value, kept, stored);
+    if (field) showSaved(field, kept, stored);
     if (kept) this.listeners.onConflict();
   }
 
@@ -152,8 +152,8 @@ function isField(element) {
   return element instanceof HTMLTextAreaElement && 'field' in element.dataset;
 }
 
-/** `defaultValue` is the text that the server has. @type {(field: HTMLTextAreaElement, value: string, kept: string) => void} */
-function showSaved(field, value, kept) {
+/** `defaultValue` is the text that the server has. @type {(field: HTMLTextAreaElement, kept: string, stored: string) => void} */
+function showSaved(field, kept, stored) {
   if (kept) field.setRangeText(kept, 0, 0, 'preserve');
-  field.defaultValue = kept + value;
+  field.defaultValue = stored;
 }

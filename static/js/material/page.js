@@ -26,6 +26,7 @@ let openRequests = 0;
 let openChanges = 0; // quick actions. A list from before their end would reset their checkboxes.
 let jobText = '';
 let isOutdated = false;
+const activated = new WeakSet();
 /** Jobs share the working cluster, so they run one at a time. Other actions run in order, and wait for no job. */
 const queues = { jobs: Promise.resolve(), changes: Promise.resolve() };
 
@@ -125,14 +126,17 @@ async function send(action, body, busyText) {
 /** @type {(control: HTMLElement, values?: Record<string, string>) => Promise<boolean>} */
 async function activate(control, values = {}) {
   const { action = '', value = '', busy } = control.dataset;
-  if (control.dataset.isSent) return false;
-  control.dataset.isSent = 'true';
+  if (activated.has(control)) return false;
+  activated.add(control);
   const hasSucceeded = await perform(action, { value, ...values }, busy);
-  delete control.dataset.isSent;
+  activated.delete(control);
+  const title = /** @type {HTMLTextAreaElement | null} */ (list.querySelector('[data-field=title]:focus'));
+  if (action === 'add' && title?.value === title?.defaultValue) title?.select();
   return hasSucceeded;
 }
 
-list.addEventListener('click', ({ target }) => {
+list.addEventListener('click', ({ target, detail }) => {
+  if (detail > 1) return; // the second click would hit what has taken the button's place
   const button = /** @type {Element} */ (target).closest('button');
   if (button?.dataset.action) activate(button);
   if (button?.dataset.select === undefined) return;

@@ -4,7 +4,7 @@ import { token } from '../commands.js';
 import { tr } from '../language.js';
 import { SERVER_ERROR, serverErrorText } from '../server-error.js';
 
-/** @typedef {{refusal?: string, failure?: string, version?: number, kept?: string, part?: string, notice?: string}} Result */
+/** @typedef {{refusal?: string, failure?: string, version?: number, kept?: string, stored?: string, part?: string, notice?: string}} Result */
 
 /**
  * After a `failure`, the same request can succeed later. After a `refusal`, it cannot.

@@ -61,12 +61,12 @@ export class UnsavedTexts {
   }
 
   /**
-   * The server has stored `value`, after the text `kept` of another tab.
-   * @type {(text: UnsavedText, value: string, kept: string) => void}
+   * The server has saved `value` after the text `kept` of another tab, and now has `stored`.
+   * @type {(text: UnsavedText, value: string, kept: string, stored: string) => void}
    */
-  confirm(text, value, kept) {
+  confirm(text, value, kept, stored) {
     const isComplete = text.value === value;
-    Object.assign(text, { value: kept + text.value, known: [kept + value] });
+    Object.assign(text, { value: kept + text.value, known: [stored] });
     if (isComplete) this.discard(text);
     else this.keep(text);
   }

@@ -64,6 +64,7 @@ class Editor:
             "stop": self.stop,
             "cancel": recording.end,
             "delete-command": self.delete_command,
+            "delete-hint": self.delete_hint,
             "toggle-goal": goals.toggle,
             "any-value": goals.accept_any_value,
             "add-goal": self.add_goal,
@@ -143,6 +144,17 @@ class Editor:
             return folder.with_script(edit.key, without_command(folder.part(edit.key).script, edit.value))
 
         edit.change(delete, undo=noted("You deleted a command."))
+
+    def delete_hint(self, edit: Edit) -> None:
+        """Delete the hint of the open part whose index the action names."""
+
+        def delete(folder: ExerciseFolder) -> ExerciseFolder:
+            hints = enumerate(fields.list_in(folder.part(edit.key).fields, "hints"))
+            return folder.with_field(
+                edit.key, "hints", [hint for index, hint in hints if str(index) != edit.value] or None
+            )
+
+        edit.change(delete, undo=noted("You deleted a hint."))
 
     def add_goal(self, edit: Edit) -> None:
         """Add the goal that a form describes."""

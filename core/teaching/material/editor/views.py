@@ -48,23 +48,28 @@ def part_list(request: HttpRequest, pk: int) -> HttpResponse:
 
 @require_POST
 def save(request: HttpRequest, pk: int) -> HttpResponse:
-    """Store one text field. `kept` in the response is the text of another tab, which now precedes it."""
+    """Store one text field.
+
+    In the response, `kept` is the text of another tab that now precedes it. The next save starts from `stored`, because
+    a file may not hold the text exactly.
+    """
     edit, editor = _edit(request, pk, request.POST.get("part", CARD_KEY))
     field = editor.field(request.POST.get("field", ""))
     if field is None:
         raise Http404
-    kept = ""
+    result = {"kept": "", "stored": edit.value}
 
     def store(folder: ExerciseFolder) -> ExerciseFolder:
-        nonlocal kept
-        folder, kept = fields.saved(folder, edit.key, field, edit.value, request.POST.getlist("known"))
-        return folder
+        changed, result["kept"] = fields.saved(folder, edit.key, field, edit.value, request.POST.getlist("known"))
+        if changed is not folder or result["kept"]:
+            result["stored"] = field.normalized(field.read(changed, edit.key))
+        return changed
 
     try:
         edit.change(store)
     except REFUSALS as error:
         return _refusal(error)
-    return JsonResponse({"version": edit.draft.version, "kept": kept})
+    return JsonResponse({"version": edit.draft.version, **result})
 
 
 @waits_for_job

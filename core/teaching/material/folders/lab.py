@@ -38,6 +38,8 @@ class LabFolder(LessonFolder):
     def new_files(cls, name: str, title: str, start: Capture) -> Files:
         """Return a lab with one explanation, which has the set-up of the `start`."""
         card = {"title": title, "about": "", "minutes": MINUTES, "concepts": [], "release": CURRENT_RELEASE}
+        if not start.objects:  # only a lab with manifests opens on its application by itself
+            card["level"] = "application"
         fields = {"kind": "explain", "id": "introduction", "title": tr("Introduction")}
         if start.setup:
             fields["setup"] = "".join(f"> {command}\n" for command in start.setup)
