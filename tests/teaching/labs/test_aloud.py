@@ -67,8 +67,7 @@ def test_axe_finds_nothing_in_a_written_answer_or_in_save_as_drill(empty_machine
     page.set_input_files("[name=labs]", {"name": "written.zip", "mimeType": "application/zip", "buffer": content})
     page.get_by_role("button", name="Upload labs").click()
     try:
-        page.get_by_role("link", name="lab catalog").click()
-        page.get_by_role("button", name="Start lab: Mine").click(timeout=60_000)
+        page.get_by_role("button", name="Start: Mine").click(timeout=60_000)
         expect(page.get_by_label("Why?", exact=True)).to_be_visible()
         check(page)
         from_menu(page, "Save as drill").click()
@@ -76,5 +75,6 @@ def test_axe_finds_nothing_in_a_written_answer_or_in_save_as_drill(empty_machine
         check(page)
     finally:
         page.goto(f"{home}/own-labs/")
-        page.get_by_role("button", name="Remove written").click()
+        page.locator("summary", has_text="Delete: Mine").click()
+        page.get_by_role("button", name="Remove").click()
         page.close()

@@ -184,7 +184,8 @@ def test_no_panel_and_no_page_is_forgotten() -> None:
     folder, whole = (
         ROOT / "templates",
         re.compile(
-            r"{% extends .*(dashboard/(base|stage)|classroom/(course|console)|(drills|learn|manual)/base)\.html|<html"
+            r"{% extends .*(dashboard/(base|stage)|classroom/(course|console)|(drills|learn|manual|material)/base)"
+            r"\.html|<html"
         ),
     )
     pages = {str(path.relative_to(folder)) for path in folder.rglob("*.html") if whole.search(path.read_text())}
@@ -195,6 +196,7 @@ def test_no_panel_and_no_page_is_forgotten() -> None:
         "drills/base.html",
         "learn/base.html",
         "manual/base.html",
+        "material/base.html",
         "recording/base.html",
         "site/base.html",  # tests/e2e/site/test_build.py checks its pages
     }
@@ -598,6 +600,15 @@ def test_staff_of_an_upload(visit: Visit, album_machine: Machine) -> None:
         folder.rmdir()
     teacher.see("h1:has-text('staffed')")
     teacher.judge("labs/staff.html")
+
+
+@pytest.mark.soak
+def test_a_refused_draft(visit: Visit) -> None:
+    teacher = visit("laptop")
+    teacher.page.goto("own-labs/")
+    teacher.page.locator("[name=kind][value=lab]").evaluate("(button) => { button.value = 'unknown' }")
+    teacher.press("[name=kind][value=unknown]", ".material-problems")
+    teacher.judge("material/refusal.html")
 
 
 @pytest.mark.soak
