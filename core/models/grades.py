@@ -99,10 +99,11 @@ class ArchivedRun(models.Model):
     @classmethod
     def archive(cls, cluster_id: int, wall: float) -> None:
         """Keep the run or demo of a cluster that is about to be deleted. An exam keeps the results of its own tasks."""
-        for demo in DemoRun.objects.filter(cluster=cluster_id).select_related("cluster"):
+        counted = models.Q(cluster=cluster_id, cluster__tried_draft=None)  # the trial of a draft is no progress
+        for demo in DemoRun.objects.filter(counted).select_related("cluster"):
             unsaved = demo.as_run()
             cls.objects.create(owner_id=demo.cluster.owner_id, lab=unsaved.lab, steps=unsaved.steps, ended=wall)
-        for run in LabRun.objects.filter(cluster=cluster_id, exam_task=None).select_related("cluster"):
+        for run in LabRun.objects.filter(counted, exam_task=None).select_related("cluster"):
             work = AssignmentWork.owning(cluster_id)
             if work or not run.cluster.guest:
                 experiments = list(run.experiments.values("id", "number", "outcome", "is_over"))

@@ -99,7 +99,8 @@ def _owned_by(visitor: Visitor) -> Q:
 def _in_own_cluster(visitor: Visitor) -> Q:
     if visitor.enrollment:
         return Q(cluster__student__enrollment=visitor.enrollment)
-    return Q(cluster__owner=visitor.user, cluster__student=None, cluster__other_students=None, cluster__team=None)
+    outside_classes = Q(cluster__student=None, cluster__other_students=None, cluster__team=None)
+    return outside_classes & Q(cluster__owner=visitor.user, cluster__tried_draft=None)
 
 
 def _last_step_time(archived: ArchivedRun) -> float:

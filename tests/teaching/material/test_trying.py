@@ -3,6 +3,7 @@
 import pytest
 
 from core.models import ArchivedRun, Cluster, DemoRun, ExerciseDraft, LabRun
+from core.simulator.engine.creation import clusters
 from core.teaching.exercise_format.loading.registry import lab_catalog
 from core.teaching.labs.views import session_of
 from core.teaching.material import drafts, working_cluster
@@ -26,6 +27,7 @@ def test_a_lab_starts_at_any_step_and_leaves_no_trace(client):
     session.go_to(0)
     assert session.judge().standing == "passed"
     assert draft.name not in lab_catalog().labs
+    assert run.cluster.name not in client.get("/").text
     client.post(f"/material/{draft.pk}/delete")
     assert (Cluster.objects.count(), ArchivedRun.objects.count()) == (0, 0)
 
@@ -50,6 +52,8 @@ def test_a_drill_starts_broken(client):
     draft = ExerciseDraft.objects.get()
     assert "Back to the editor" in try_draft(client, draft).text
     assert LabRun.objects.get().lab == draft.name
+    clusters.delete(Cluster.objects.get())
+    assert not ArchivedRun.objects.exists()
 
 
 def test_a_demo_opens_and_starts_at_any_scene(client):

@@ -63,6 +63,7 @@ def context_of(request: HttpRequest, cluster: Cluster) -> dict[str, Any]:
         "editable": reviewed if may_work else None,
         "reviewed_course": reviewed.course if reviewed else None,
         "teaches": Permission.TEACH in visitor.rights(),
+        "is_trial": visitor.is_host and hasattr(cluster, "tried_draft"),
         "beside": "beside" in request.GET,
         "tries": suggestions(request.GET.get("start", ""), cluster.name),
     }

@@ -108,9 +108,10 @@ def cards(request: HttpRequest) -> HttpResponse:
 def shown(visitor: Visitor) -> dict[str, Any]:
     """Return a card for each cluster that the visitor may open. Those of classes are only counted.
 
+    The clusters of drafts open from their editor, so they have no card.
     A member also gets the names and owners of other members' clusters.
     """
-    everything = visitor.clusters().select_related("challenge_run")
+    everything = visitor.clusters().filter(draft=None, tried_draft=None).select_related("challenge_run")
     own = [cluster for cluster in everything if not cluster.guest]
     of_members = Cluster.objects.filter(owner__is_staff=False, instructors=None, forked_in=None)
     others = () if visitor.is_host else of_members.exclude(pk__in=[one.pk for one in own])
