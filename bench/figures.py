@@ -89,6 +89,7 @@ INLINE = {
     "bench.links": {"link_cpu_s", "link_fault_cpu_s"},
     "bench.proposals": {"proposals_cpu_s"},
     "bench.applications": {"application_12_cpu_s", "application_120_cpu_s"},
+    "bench.proofs": {"proof_10_steps_cpu_s", "proof_40_to_10_ratio"},
     "bench.outages": {"outage_check_cpu_s"},
     "bench.live_board": {"live_board_cpu_ms", "live_board_hour_cpu_ms"},
     "bench.live_drill": {"live_start_cpu_s", "live_command_p95_ms"},
