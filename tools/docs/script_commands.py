@@ -17,7 +17,7 @@ DESCRIPTIONS = {
     "follow-advice": ("scheduler", "Does [by hand](#do-a-job-by-hand) what the role's real loop would do now"),
     FAULT: ("etcd-0", "Injects a fault. Every other [fault verb](faults.md#targets-and-verbs) works too."),
     "begin": ("", "Prints the title of the current step"),
-    "next": ("", "Continues to the next step. The current one must already be solved."),
+    "next": ("", "Continues to the next step. The current one must already be solved, or have no commands."),
     "open in Solution": ("STEP", "Skips ahead to the step with this id or title"),
     "answer": ("WORDS", "Answers with a key, a number, keys in order or a name. A program goes in the input."),
     "judge": ("", "Prints the result of the current step"),

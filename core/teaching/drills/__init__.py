@@ -15,7 +15,7 @@
     baseline, delays, exemptions    the guard rails of the whole cluster, such as "no node is cordoned"
     shortcuts                       the commands that must break those guard rails
     workarounds, weaknesses         the guard rails against repairs that only remove the symptom
-    proofs                          what `drill check` and the tests prove about a drill
+    proofs                          what the editor, uploads and `drill check` prove about a drill
     mutants/                        false solutions that are generated from the repairs
     jobs, warm_up                   running those in the job service
     kind, urls                      the parts that `KIND` registers

@@ -10,7 +10,7 @@ A draft is one database row with the exercise's ordinary files. docs/internals/d
     working_cluster.py       the cluster in which the author records; `replays.py` has its jobs
     proposals/               the goals for a recorded step
     drafts.py                storing a draft
-    proofs.py                proving it after each edit
+    proofs.py                proving it after each edit, with `proof_records.py` and `proof_digests.py`
     folders/                 editing its files without losing anything
 
 Start with: `drafts.py`.
