@@ -60,7 +60,7 @@ class Note(NamedTuple):
         return cls("", False, Result(State.PROVEN, file, line, step))
 
     @classmethod
-    def not_proven(cls, text: str, file: str, line: int, *messages: Phrase, step: int | None = None) -> Self:
+    def not_proven(cls, text: str, file: str, line: int, *messages: str, step: int | None = None) -> Self:
         """Return the note about something that the proof cannot play."""
         return cls(text, False, Result(State.NOT_PROVEN, file, line, step, messages))
 

@@ -99,13 +99,12 @@ def test_check_reports_all_problems_in_one_run(tmp_path):
     with pytest.raises(CommandError, match="1 of 1 failed"):
         call_command("drill", "check", str(tmp_path), "--seed", "4", stdout=(out := io.StringIO()))
     lines = [line for line in out.getvalue().splitlines() if not line.startswith(" ")]
-    # A new Pod is Pending at first, with or without a scheduler.
-    lines.remove(f"{tmp_path.name}: not proven: the symptom remains after the repair “restart”, so no check tests it")
+    lines.remove(f"{tmp_path.name}: warning: lesson.md:1: the ticket needs 'hints'")
     problems = [line.partition("(seed 4): ")[2] for line in lines]
     expected = [
-        "the ticket needs 'hints'",
         "'object' names pod/missing",
         "`kubectl get pods -A` did not print 'Evicted'",
+        "the repair “restart” must end the symptom",  # a new Pod is Pending at first, with or without a scheduler
         "scripts.txt:12: the repair “nothing” must pass. The repair did not survive when the Pods were replaced",
         "must fail with 'No answer'. The problem is not solved yet: Forbidden.",
         "scripts.txt:23: `kubectl gte pods` exited with status 1",

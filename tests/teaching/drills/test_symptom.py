@@ -2,7 +2,7 @@
 
 import pytest
 
-from core.teaching.drills.proofs import prove
+from core.teaching.drills.proofs import SYMPTOM_REMAINS, prove
 from tests.support.teaching.labs.drills.verdicts import drill_in, verdicts
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -62,8 +62,9 @@ def test_part_of_a_word_is_not_the_symptom(tmp_path):
     assert [each.problems for each in verdicts(drill, work, REPAIR)] == [(), (REMAINS,)]
 
 
-def test_symptom_that_outlasts_the_drills_own_repair_is_ignored_and_reported(tmp_path):
+def test_symptom_that_outlasts_the_drills_own_repair_is_ignored_but_fails_the_proof(tmp_path):
     drill = drill_with(tmp_path, READ_MODE, "closed", repair=f"{OWN_REPAIR}== repair: edit\n> {REPAIR}\n")
     assert [each.problems for each in verdicts(drill, REPAIR)] == [()]
-    notes = [note.text for note in prove(tmp_path / "sample", 0) if note.text.startswith("not proven")]
-    assert notes == ["not proven: the symptom remains after the repair “edit”, so no check tests it"]
+    (note,) = (note for note in prove(tmp_path / "sample", 0) if "symptom" in note.text and note.is_problem)
+    assert "the repair “edit” must end the symptom" in note.text
+    assert (note.result.file, note.result.line, note.result.messages) == ("scripts.txt", 10, (SYMPTOM_REMAINS,))

@@ -14,7 +14,7 @@ from core.teaching.authoring.solution_file import SOLUTION, has_solution, read_s
 from core.teaching.authoring.solutions.player import Player, create_cluster
 from core.teaching.authoring.solutions.reasons import reasons
 from core.teaching.authoring.solutions.step_proofs import NO_SOLUTION, SETUP_FAILED, StepProofs
-from core.teaching.exercise_format.loading.loader import LESSON
+from core.teaching.exercise_format.loading.loader import CARD, LESSON
 from core.teaching.exercise_format.model.lab import Lab, find_step
 from core.teaching.exercise_format.model.requirements import needs_server
 from core.teaching.exercise_format.steps import ActStep, Observe, Predict
@@ -22,7 +22,7 @@ from core.teaching.parsing.fields import text_of
 from core.teaching.parsing.problems import BadLab, Problems
 from core.teaching.parsing.translations import FILES
 from core.teaching.runs.records import has_passed
-from core.teaching.scripts.proof import Note, State, command_message
+from core.teaching.scripts.proof import NOT_PROVEN, Note, State, command_message
 from core.teaching.scripts.scenario import Exchange
 from core.teaching.scripts.script import Script
 from core.teaching.scripts.virtual_cluster import ScriptFailed
@@ -35,6 +35,7 @@ NEEDS_TASKS = re.compile(r"NotFound|(?<!command )not found|was not met|did not p
 """Errors of a set-up that the tasks before it could have prevented."""
 
 RUNS_PROGRAM = phrase("The solution runs a program that needs a running server, so this step is not proven.")
+CANNOT_PREPARE = phrase("Do it for me works only up to the first step that has no solution.")
 NOT_PORTABLE = phrase(
     "The solution does not work in another student’s cluster, so Do it for me would fail. "
     "Use no generated name, and no variable of an earlier step."
@@ -99,12 +100,16 @@ def _solution_step(folder: Path, lab: Lab, line: int) -> int | None:
 
 
 def _with_solution(lab: Lab, solution: Script, *, is_whole: bool) -> Iterator[Note]:
-    is_proven = is_whole
+    states: set[State] = set()
     with create_cluster(lab) as cluster, closing(Player(lab, cluster)) as player:
         for note in StepProofs(player, solution, is_whole=is_whole).notes():
-            is_proven &= note.result is None or note.result.state is State.PROVEN
+            states.update([note.result.state] if note.result else [])
             yield note
-    if lab.prepares and is_proven:
+    if not lab.prepares or not is_whole or State.FAILED in states:
+        return
+    if State.NOT_PROVEN in states:
+        yield Note.not_proven(f"{NOT_PROVEN} 'prepare', which needs a solution for each step", CARD, 1, CANNOT_PREPARE)
+    else:
         yield from _prove_preparation(lab, solution)
 
 

@@ -1,13 +1,36 @@
 """Tells an author why a step is not passed. A student's page does not show the errors of expressions."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
+from core.lib.language import phrase
 from core.teaching.exercise_format.clauses import Must
+from core.teaching.exercise_format.model.step import Finding, StepStatus
 from core.teaching.exercise_format.steps import ActStep
 from core.teaching.exercise_format.steps.act import command_goals
 from core.teaching.expressions.compiling import BadExpression, Expression, NotYet
+from core.teaching.goals.advice.advisor import Advisor
 from core.teaching.runs.lab_run import LabSession
+
+UNMET_GOAL = phrase("After the solution, this goal is not met: {goal}")
+
+
+def unmet_findings(session: LabSession) -> list[Finding]:
+    """Return what keeps the current step open. Those of a task have the feedback that a student would get."""
+    findings, place = list(session.judge().findings), session.run.step
+    goals = [goal.say for goal in session.step.wants] if isinstance(session.step, ActStep) else []
+    if goals and [each.say for each in findings[: len(goals)]] == goals:
+        context = session.cel_context(place, session.cluster_view)
+        findings = Advisor(session.lab, session.run, place, context, is_visitor=False).with_reasons(findings)
+    return [each for each in findings if each.standing != StepStatus.PASSED and not each.holds_so_far]
+
+
+def goal_messages(task: ActStep, unmet: Iterable[Finding]) -> Iterator[str]:
+    """Yield the same for the editor. A finding that is no goal is a sentence, such as that of a broken reference."""
+    goals = {goal.say for goal in task.wants}
+    for finding in unmet:
+        yield UNMET_GOAL.format(goal=finding.say) if finding.say in goals else finding.say
+        yield from filter(None, (finding.reason, finding.output))
 
 
 def reasons(session: LabSession, place: int) -> Iterator[str]:

@@ -7,11 +7,11 @@ fails may be correct. That step and the remaining ones are then not proven eithe
 import re
 from collections.abc import Iterator
 
-from core.lib.language import Phrase, phrase
+from core.lib.language import phrase
 from core.teaching.authoring.solutions.goal_trials import WAIT_MIN, OpenedTask, holds_after
 from core.teaching.authoring.solutions.incident_log import IncidentLog
 from core.teaching.authoring.solutions.player import WORDS, Player
-from core.teaching.authoring.solutions.reasons import reasons
+from core.teaching.authoring.solutions.reasons import goal_messages, reasons, unmet_findings
 from core.teaching.exercise_format.loading.loader import LESSON
 from core.teaching.exercise_format.model.lab import find_step
 from core.teaching.exercise_format.model.step import Step, StepStatus
@@ -22,7 +22,7 @@ from core.teaching.scripts.scenario import Exchange
 from core.teaching.scripts.script import Script
 from core.teaching.scripts.virtual_cluster import ScriptFailed, expect
 
-STATUS_LINE = re.compile(r"\s*(not yet|open|wrong|passed)\b")  # below a `next` that is meant to be refused
+STATUS_LINE = re.compile(r"not yet$|\s*(open|wrong|passed)(: |$)")  # below a `next` that is meant to be refused
 
 NO_SOLUTION = phrase("This step has no solution, so it is not proven.")
 MET_AT_START = phrase(
@@ -30,7 +30,6 @@ MET_AT_START = phrase(
     "Add a goal that only the solution meets."
 )
 MET_BY_WAITING = phrase("A student passes this task by only waiting. Add a goal that only the solution meets.")
-UNMET_GOAL = phrase("After the solution, this goal is not met: {goal}")
 NEEDS_TIME = phrase("The goals are met a little later. End the solution with `> settle`, or with `> run 60s`.")
 NOT_PASSED = phrase("The solution does not pass this step.")
 WRONG_ANSWER = phrase("The solution gives an answer that is not correct in its cluster.")
@@ -46,7 +45,7 @@ AFTER_UNSOLVED = phrase("This step is not proven, because the earlier step “{t
 class StepFailed(Exception):
     """Ends a proof."""
 
-    def __init__(self, place: int, text: str, *messages: Phrase) -> None:
+    def __init__(self, place: int, text: str, *messages: str) -> None:
         super().__init__(text)
         self.place, self.messages = place, messages
 
@@ -107,7 +106,7 @@ class StepProofs:
         self._incidents.sample()
         if word == "begin":
             return
-        if word == "next" and not any(map(STATUS_LINE.match, exchange.expected)):
+        if word == "next" and not self._expects_refusal(exchange):
             yield from () if self._has_ended else self._leave(exchange)
         elif word == "open" and (target := find_step(self._steps[self._place :], name)):
             while self._steps[self._place] is not target:
@@ -117,6 +116,10 @@ class StepProofs:
                 yield from self._leave(None)
         else:
             self._run(exchange)
+
+    def _expects_refusal(self, exchange: Exchange) -> bool:
+        titles = {step.title for step in self._steps}
+        return any(STATUS_LINE.match(line) for line in exchange.expected if line not in titles)
 
     def _run(self, exchange: Exchange) -> None:
         place, word = self._place, exchange.command.partition(" ")[0]
@@ -164,7 +167,7 @@ class StepProofs:
         problem = "has no solution, and is already met when it opens" if is_met else "has no solution"
         return self._not_proven(place, problem, NO_SOLUTION, *([MET_AT_START] if is_met else []))
 
-    def _not_proven(self, place: int, problem: str, *messages: Phrase) -> Note:
+    def _not_proven(self, place: int, problem: str, *messages: str) -> Note:
         step = self._steps[place]
         text = f"{NOT_PROVEN} the step “{step.title}” ({self._where(place)}) {problem}"
         return Note.not_proven(text, LESSON, step.line_of("title"), *messages, step=place)
@@ -172,22 +175,20 @@ class StepProofs:
     def _not_passed(self, place: int, exchange: Exchange | None) -> StepFailed:
         step, session = self._steps[place], self._player.session
         where = f"{self._solution.place}:{exchange.line}" if exchange else self._where(place)
-        unmet = [each for each in session.judge().findings if each.standing != StepStatus.PASSED]
-        unmet = [each for each in unmet if not each.holds_so_far]
+        unmet = unmet_findings(session)
         lines = [f"{where}: the solution does not pass the step “{step.title}”"]
         for finding in unmet:
             lines += [f"{finding.standing}: {finding.say}", *(f"  {line}" for line in finding.trace)]
-        text = "\n    ".join([*lines, *reasons(session, place)])
-        if not isinstance(step, ActStep):
-            return StepFailed(place, text, NOT_PASSED)
-        goals = {goal.say for goal in step.wants}
-        messages = [UNMET_GOAL.format(goal=each.say) for each in unmet if each.say in goals]
-        if not messages:  # a broken reference, or the task that this one undoes
-            messages = [NOT_PASSED, *(each.say for each in unmet if isinstance(each.say, Phrase))]
+        lines += reasons(session, place)
+        messages = list(goal_messages(step, unmet)) if isinstance(step, ActStep) else [NOT_PASSED]
+        if isinstance(step, ActStep) and self._passes_later():
+            lines.append("it passes later; add `settle` or `run`")
+            messages.append(NEEDS_TIME)
+        return StepFailed(place, "\n    ".join(lines), *messages)
+
+    def _passes_later(self) -> bool:
         self._player.cluster.run(WAIT_MIN)
-        if self._player.session.judge().standing == StepStatus.PASSED:
-            return StepFailed(place, f"{text}\n    it passes later; add `settle` or `run`", *messages, NEEDS_TIME)
-        return StepFailed(place, text, *messages)
+        return self._player.session.judge().standing == StepStatus.PASSED
 
     def _check_opening(self, place: int) -> None:
         if self._opened is None:

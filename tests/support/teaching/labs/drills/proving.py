@@ -6,7 +6,7 @@ Workers share tests by file, so each `test_repairs_*.py` takes a part of the cat
 import pytest
 
 from core.simulator.jobs.client import JobClient
-from core.teaching.drills.proofs import NOT_PROVEN
+from core.teaching.drills.proofs import WARNING
 from core.teaching.exercise_format.loading.loader import lab_name
 from core.teaching.exercise_format.loading.registry import DRILLS, outage_names
 from core.teaching.scripts.proof import Note
@@ -28,8 +28,8 @@ def first_seed(folder):
 
 
 def assert_proven(notes, folder, seed):
-    """The check of every built-in drill must also test its symptom."""
-    problems = [note.text for note in notes if note.is_problem or note.text.startswith(f"{NOT_PROVEN} the symptom")]
+    """A built-in drill must also be complete."""
+    problems = [note.text for note in notes if note.is_problem or note.text.startswith(WARNING)]
     assert not problems, "\n".join([f"./manage.py drill check {folder.name} --seed {seed} --verbose", *problems])
 
 
@@ -42,7 +42,7 @@ def repairs(part):
         results = JobClient("proofs").results(lambda: (observed_proofs.prove_repair, folder, seed))
         notes = [each if isinstance(each, Note) else Note(str(each)) for each in results]
         assert_proven(notes, folder, seed)
-        outcome = notes[-1].text
+        outcome = [note.text for note in notes if note.text][-1]
         assert "# The check passes." in outcome or "needs a running server" in outcome
 
     return test_exercise_fails_until_it_is_repaired
