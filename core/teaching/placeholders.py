@@ -1,4 +1,4 @@
-"""Replaces confidential values in a link or a saved demo, so that its cluster still works. Pure.
+"""Replaces confidential values in a link, an exercise or a demo, so that its cluster still works. Pure.
 
 Equal values get the same placeholder in every encoding, and different values get different ones. So a client's password
 still matches its server's, and a wrong one stays wrong. docs/internals/confidential.md gives the other rules.
