@@ -124,7 +124,7 @@ def with_writes(
     """Return the actions in order, with one for each write that none of them repeats. `shown` is the filter."""
     (cache := server_of(cluster.pk).cache).catch_up()
     commands = WriteCommands(UserObjects(cache.registry.by_name, writes), LiteralNames(), shown, is_readable=True)
-    added = []
+    added: list[Action] = []
     for write in _without_drains(writes):
         owners = [action for action in actions if action.repeats(write)]
         for action in owners:

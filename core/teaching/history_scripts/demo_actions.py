@@ -6,7 +6,7 @@ from math import inf
 from core.journal.events import ClockSet, Continued
 from core.lib.language import tr
 from core.models import Cluster, UserCommand
-from core.simulator.engine.history.past import earliest
+from core.simulator.engine.history.past import earliest, revision_at
 from core.teaching.attribution.authors import INSTANT
 from core.teaching.history_scripts import history, timeline
 from core.teaching.history_scripts.actions import (
@@ -46,8 +46,8 @@ def _shell_changes(earlier: list[UserCommand]) -> Iterator[Scene]:
 
 
 def with_other_writes(cluster: Cluster, actions: list[Action], placeholders: Placeholders) -> list[Action]:
-    """Add the writes from outside the terminal. Those before the first action are part of the demo's start."""
-    writes = history.writes_after(cluster, int(actions[0].revision))
+    """Add the writes from outside the terminal. Those before the time of the first action are part of the demo's start."""
+    writes = history.writes_after(cluster, revision_at(cluster, actions[0].time))
     return with_writes(cluster, actions, writes, placeholders.object)
 
 

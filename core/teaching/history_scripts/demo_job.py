@@ -77,7 +77,6 @@ def _script(cluster: Cluster, commands: list[UserCommand]) -> str:
         then.run(START_SECONDS if past.disks is None else 0)
         start = capture(take(then.cluster, now=then.now()))
         uncaptured = _edited_nodes(then.cluster, start)
-    actions[0].scene.before[:0] = [*start.setup, "settle"] if start.setup else []
     placeholders = _placeholders(cluster, start, commands)
     hide = placeholders.text
     start.objects, lost = with_placeholders(start.objects, placeholders)
@@ -86,6 +85,7 @@ def _script(cluster: Cluster, commands: list[UserCommand]) -> str:
         scene.command, *scene.before = map(hide, [scene.command, *scene.before])
     actions = with_other_writes(cluster, actions, placeholders)
     scenes = [action.scene for action in actions]
+    scenes[0].before[:0] = [*map(hide, start.setup), "settle"] if start.setup else []
     _shorten(scenes, SCENES_MAX)
     while len(script_text(start, scenes, []).encode()) > SIZE_MAX and len(_included(scenes)) > 1:
         _shorten(scenes, -1)

@@ -46,6 +46,10 @@ class ExercisePlaceholders(Placeholders):
     def _is_in_exercise(self, text: str) -> bool:
         if PLACEHOLDER.fullmatch(text):
             return True
+        is_replaced_earlier = self._is_authored(self._new_placeholder(text))
+        return self._is_authored(text) and not is_replaced_earlier
+
+    def _is_authored(self, text: str) -> bool:
         encoded = b64encode(text.encode(errors="surrogateescape")).decode()
         authored = self._secrets.authored
         forms = (form for form in (text, encoded) if form in authored)

@@ -62,10 +62,10 @@ def typed_commands(log: Iterable[UserCommand]) -> Iterator[Typed]:
         remote = ON_NODE.fullmatch(row.text)
         line = (remote[2] if remote else row.text).strip()
         if NAVIGATION.fullmatch(line):
-            if not remote:
-                on_node = ""
-            elif line.startswith("cd") and not row.status:
+            if remote and line.startswith("cd") and not row.status:
                 on_node += f"{line}; "
+            elif line.startswith(("ssh", "sudo", "exit", "logout")):
+                on_node = ""
             continue
         line = re.sub(r"^kubens (?=\w)", "kubectl config set-context --current --namespace ", line)
         end = HERE_DOCUMENT.search(line)
@@ -87,10 +87,10 @@ def changes_shell(row: UserCommand) -> bool:
 
 def container_session(typed: Typed) -> str:
     """Return a command that gives a container the lines that were typed in it, or nothing if there are none."""
-    lines = [line.strip() for line in typed.first.container_lines]
+    lines = typed.first.container_lines
     if user_log.MORE in lines or not CONTAINER_SESSION.fullmatch(typed.line):
         return ""
-    lines = [line for line in lines if line not in ("", "exit", "clear") and not INTERACTIVE.search(line)]
+    lines = [line for line in lines if line.strip() not in ("", "exit", "clear") and not INTERACTIVE.search(line)]
     command, has_terminal = TERMINAL_FLAGS.subn(" -i", typed.line, count=1)
     return f"printf '%s\\n' {shlex.join(lines)} | {command}" if lines and has_terminal else ""
 

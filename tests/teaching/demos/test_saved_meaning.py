@@ -98,6 +98,7 @@ def test_only_a_command_that_failed_becomes_a_failing_scene(client, tmp_path):
     with learner_at(world) as shell:
         enter(world, shell, "kubectl get pod none", "kubectl get pod other | cat")
         kubectl(world, "create configmap outside")
+        world.cluster.revisions.filter(key__endswith="/outside").update(actor="system:serviceaccount:default:operator")
         enter(world, shell, "kubectl get cm outside", "kubectl get cm outside | cat", "A=$(kubectl get cm outside)")
         enter(world, shell, "kubectl create cm outside", "kubectl get pod old", "B=1")
     UserCommand.objects.filter(text__endswith="old").update(status=None)

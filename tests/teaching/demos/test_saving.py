@@ -74,13 +74,12 @@ def test_messy_session_plays_again(client, tmp_path):
         "on node",
     ]
     assert outputs.count("configmap/settings configured") == 2
-    for text in ('pods "none" not found', '" deleted', "Welcome to nginx"):
+    for text in ("configmap/outside created", 'pods "none" not found', '" deleted', "Welcome to nginx"):
         assert text in "".join(outputs)
     assert sorted(row.split()[2] for row in outputs[-1].splitlines()[1:]) == ["Running", "Terminating"]
     assert "\n> kill LEADER\n" in response.text
     assert [each.partition(":")[0] for each in omissions(response)] == [
         *("kubctl get pods", "kubectl get pdos", "helm version", "vi settings.yaml", "kubectl get pods -w"),
-        "a change to configmaps/default/outside that no scene repeats",
     ]
 
 
@@ -257,9 +256,8 @@ def test_log_has_the_files_that_a_command_reads(monkeypatch):
         shell.run("seq 50 > b; seq 50 > c")
         for line in ("sh a.sh", "ls *.txt", "ls b \\\nc"):
             shell.run(line)
-    assert [{path: bool(text) for path, text in user_log.files_of(row).items()} for row in UserCommand.objects.all()][
-        -3:
-    ] == [
+    files = [user_log.files_of(row) for row in UserCommand.objects.all()]
+    assert [{path: bool(text) for path, text in each.items()} for each in files[-3:]] == [
         {"a.sh": True, "prod/kustomization.yaml": True, "base/a.txt": True, "prod/.env": False},
         {"key.txt": False},
         {"b": True, "c": False},

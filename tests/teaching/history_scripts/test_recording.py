@@ -109,6 +109,15 @@ def test_each_write_has_one_line(author_with):
     ]
 
 
+def test_a_waiting_command_does_not_take_the_write_of_a_button(author_with):
+    author = author_with(workers=0)
+    with learner_at(author.world) as shell:
+        shell.run("kubectl get namespaces -w", until="NAME")
+        kubectl(author.world, "create namespace clicked")
+        shell.interrupt()
+    assert author.lines()[0].startswith("kubectl apply -f -\napiVersion: v1\nkind: Namespace")
+
+
 def test_a_failure_stays_unless_it_is_a_typo(author_with, tmp_path):
     author = author_with(workers=0)
     with learner_at(author.world) as shell:
@@ -175,7 +184,9 @@ def test_a_secret_has_one_placeholder_in_the_start_and_in_each_step(author_with,
     with learner_at(author.world) as shell:
         shell.run(command)
     assert author.lines({"lesson.md": b"The password is `from-the-text`."}) == [command]
-    assert "from-the-text" not in author.lines()[0]
+    (replaced,) = author.lines()
+    assert "from-the-text" not in replaced
+    assert author.lines({"lesson.md": b"Use from-the-text.", "solution.txt": replaced.encode()}) == [replaced]
 
 
 def test_a_restore_drops_only_the_commands_that_it_has_undone(author_with):
