@@ -32,10 +32,10 @@ from core.teaching.history_scripts.differences import Changes, changes_of, unrep
 from core.teaching.history_scripts.exercise_placeholders import with_placeholders
 from core.teaching.history_scripts.logged_values import logged_values
 from core.teaching.history_scripts.scenes import Scene
+from core.teaching.history_scripts.typed_commands import lost_commands
 from core.teaching.parsing.fields import BYTES_MAX, BadLab
 from core.teaching.placeholders import Placeholders
 from core.teaching.scripts.virtual_cluster import VirtualCluster
-from core.terminal.workstation import user_log
 
 PLACEHOLDER = "REDACTED{:04}"  # also valid as Base64
 START_SECONDS = 60  # in which the nodes of a cluster without disks start their containers
@@ -169,8 +169,7 @@ def _notes_on_commands(scenes: list[Scene], commands: list[UserCommand]) -> Iter
     for scene in _included(scenes):
         if scene.status and not scene.error:
             yield tr("the failure of `{command}`, which succeeds in the script", command=scene.summary)
-    if len(commands) >= user_log.COMMANDS_MAX:
-        yield tr("any commands before your last {count}", count=len(commands))
+    yield from lost_commands(commands)
 
 
 def _edited_nodes(cluster: Cluster, start: Capture) -> list[str]:

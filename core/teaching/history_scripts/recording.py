@@ -29,7 +29,7 @@ from core.teaching.history_scripts.jobs import Refused, hidden_fault_refusal, se
 from core.teaching.history_scripts.logged_values import logged_values
 from core.teaching.history_scripts.scenes import Scene, omission_notes, script_lines
 from core.teaching.history_scripts.shell_names import ShellNames
-from core.teaching.history_scripts.typed_commands import EDITOR, Typed, Workstation, typed_commands
+from core.teaching.history_scripts.typed_commands import EDITOR, Typed, Workstation, lost_commands, typed_commands
 from core.teaching.placeholders import NO_UNREADABLE
 from core.teaching.scripts.comparison import STATUS
 from core.terminal.workstation import line_batches, user_log
@@ -170,8 +170,7 @@ def _shown(placeholders: ExercisePlaceholders, omitted: list[str], obj: Obj) -> 
 
 
 def _lost(cluster: Cluster, mark: Mark, log: list[UserCommand], writes: list[history.Write]) -> Iterator[str]:
-    if len(log) >= user_log.COMMANDS_MAX:
-        yield tr("any commands before your last {count}", count=len(log))
+    yield from lost_commands(log)
     if cluster.forgotten > mark["revision"] or len(writes) >= history.ROWS_MAX:
         yield tr("the first changes that you made outside the terminal, because the recording is too long")
     if cluster.journal.filter(kind=AdmissionSwitched.kind, seq__gt=mark["seq"]).exists():

@@ -2,7 +2,7 @@
 
 import re
 import shlex
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sized
 from typing import NamedTuple
 
 from core.lib.language import tr
@@ -77,6 +77,12 @@ def typed_commands(log: Iterable[UserCommand]) -> Iterator[Typed]:
             yield Typed(row, last, line, ssh_command(remote[1], on_node + line), remote[1])
         else:
             yield Typed(row, last, line, f"$ {line}" if line.split()[0] in SCRIPT_WORDS else line)
+
+
+def lost_commands(log: Sized) -> list[str]:
+    """Return a note if the log is so long that it can have lost its start."""
+    is_full = len(log) >= user_log.COMMANDS_MAX
+    return [tr("any commands before your last {count}", count=len(log))] if is_full else []
 
 
 def changes_shell(row: UserCommand) -> bool:

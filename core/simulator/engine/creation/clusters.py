@@ -106,13 +106,8 @@ def create(
     workers = 0 if pools else workers  # those outside any pool
     fields = {"profile": profile, "without": _missing_addons(without)}
     state, classes = None, [obj for obj in manifests if obj.get("kind") in REPLACEABLE_KINDS]
-    if (
-        is_prepared
-        and not classes
-        and layout == Cluster.Layout.MANAGED
-        and options == NO_OPTIONS
-        and not _aliases(images).nodes
-    ):
+    is_plain = layout == Cluster.Layout.MANAGED and options == NO_OPTIONS and not classes
+    if is_prepared and is_plain and not _aliases(images).nodes:
         with turn(), _preparing:  # in this order, because a caller can hold the turn
             state = _prepare(workers, authority_pem(settings.DATA_DIR), **fields)
     wall = wall_time()
@@ -186,7 +181,7 @@ def _bootstrap(
 
 
 def _without(objects: Objects, replacements: Collection[Obj]) -> Objects:
-    names = {(obj["kind"], obj["metadata"].get("name")) for obj in replacements}
+    names = {(obj["kind"], str(obj.get("metadata", {}).get("name"))) for obj in replacements}
     return [(resource, obj) for resource, obj in objects if (obj["kind"], obj["metadata"]["name"]) not in names]
 
 
