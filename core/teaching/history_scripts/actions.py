@@ -149,13 +149,18 @@ def _without_drains(writes: list[Write]) -> Iterator[Write]:
             yield write
 
 
-def with_skips_as_waits(actions: list[Action], now: float) -> list[Action]:
-    """Give each skip the command that waits as long. The next action can have cut it short."""
-    kept = []
+def with_skips_as_waits(actions: list[Action], began: float, now: float) -> list[Action]:
+    """Give each skip the command that waits until its end. The next action can have cut it short.
+
+    A skip ends at a timer, which has also run since the action before it, or since the recording `began`.
+    """
+    kept, previous = [], began
     for action, end in zip(actions, [*(each.time for each in actions[1:]), now], strict=False):
         if action.skip_to:
             action.skip_to = min(action.skip_to, end)
+            action.time = max(min(previous, action.time), action.time - timeline.EVICTION_WAIT)
             action.scene.command = timeline.run(action.skip_to - action.time)
+        previous = action.skip_to or action.time
         if not action.skip_to or action.skip_to - action.time >= 1:
             kept.append(action)
     return kept

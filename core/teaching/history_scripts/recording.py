@@ -131,7 +131,7 @@ def _read(request: HttpRequest, cluster: Cluster, mark: Mark, files: Files | Non
 
     actions = reading.with_writes(cluster, actions, writes, partial(_shown, placeholders, recording.omitted))
     included = [action for action in actions if not action.scene.omission]
-    recording.actions = reading.with_skips_as_waits(included, recording.now)
+    recording.actions = reading.with_skips_as_waits(included, mark["time"], recording.now)
     return recording
 
 

@@ -147,6 +147,16 @@ def test_a_drain_a_lost_node_and_a_skip_have_their_effect(author_with, tmp_path)
         assert [node_of(pod) for pod in cluster.all("pods", "default") if is_ready(pod)] == ["worker-3"] * 2
 
 
+def test_a_skip_includes_the_time_before_it(author_with):
+    author = author_with()
+    world = author.world
+    for _ in range(2):
+        wait(world, 10)
+        forks.record_at(world.cluster, ClockSet(False, 30, skip_to=world.now + 20), world.now)
+        wait(world, 20)
+    assert re.findall(r"run \d+s", author.recorded().script) == ["run 30s", "run 30s"]
+
+
 def test_the_script_waits_as_the_author_has(author_with):
     author = author_with("create deployment web --image=nginx:1.27 --replicas=3", profile="classroom")
     kubectl(author.world, "set image deployment/web nginx=nginx:1.28")
