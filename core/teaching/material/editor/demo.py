@@ -4,6 +4,7 @@ A recording adds to a scene and does not replace it, because the first scene can
 """
 
 import textwrap
+from dataclasses import replace
 from hashlib import sha256
 from html import unescape
 from typing import Any, ClassVar
@@ -50,7 +51,8 @@ class DemoEditor(Editor):
         assert isinstance(edit.folder, DemoFolder)
         if edit.key == CARD_KEY:
             return {"source": _source_of(edit), "notes": edit.folder.notes}
-        return {"part": edit.part, "preview": html(edit.part.text), "commands": _actions_of(edit.part)}
+        commands = list(map(_folded, _actions_of(edit.part)))
+        return {"part": edit.part, "preview": html(edit.part.text), "commands": commands}
 
     def view(self, edit: Edit) -> dict[str, Any]:
         """A level and its open parts last until a scene sets the next level."""
@@ -94,6 +96,12 @@ def _title_of(part: Part) -> str:
 def _actions_of(part: Part) -> list[Command]:
     """Return the commands of a scene, without those that choose its view."""
     return [each for each in commands_of(part.script) if each.text.partition(" ")[0] not in VIEW_WORDS]
+
+
+def _folded(command: Command) -> Command:
+    """A recording looks up names with long expressions, so the list shows those only on request."""
+    name, _, expression = command.text.partition(" = ")
+    return replace(command, text=f"{name} = …", input=expression) if name.startswith("let ") else command
 
 
 def _scenes_until(folder: ExerciseFolder, key: str) -> list[Part]:

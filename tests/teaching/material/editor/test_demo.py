@@ -39,13 +39,19 @@ def test_a_kept_level_lasts_and_is_not_listed_as_a_command(author):
     assert 'data-highlight=""' in author.sees("2").html
 
 
+def test_the_expression_of_a_look_up_is_folded(author):
+    drafts.change(author.draft, lambda folder: folder.with_script("1", "> let node = objects.nodes[0].metadata.name"))
+
+    assert "<summary><code>let node = …</code></summary>" in author.sees("1").html
+
+
 def test_a_recording_starts_after_the_commands_of_its_scene_and_adds_to_them(author):
     author.does("record", "1")
     author.draft.refresh_from_db()
     assert configmaps(author.draft.cluster) == {"one"}
     assert "Stop or cancel" in author.does("add", "1", "scene")["refusal"]
 
-    act(author.draft.cluster, "kill", "scheduler", now=WallClock().now(author.draft.cluster))
+    act(author.draft.cluster, "kill", "scheduler", now=WallClock().now)
     author.does("stop", "1")
 
     assert author.folder.part("1").script.startswith("> kubectl create configmap one\n> kill scheduler\n")
