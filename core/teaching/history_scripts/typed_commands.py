@@ -23,7 +23,7 @@ CHANGES_SHELL = re.compile(
 )
 INTERACTIVE = re.compile(
     r"(^|[;&|] *)(sudo )?(vim?|nano|less|more|watch|top|fg|(ba)?sh$|while (true|:)|ping (?!.*-c))\b"
-    r"|\b(kubectl|k) (.* )?(edit |attach |get .* (-w|--watch)\b|(port-forward|proxy)[^&]*$)"
+    r"|\b(kubectl|k) (.* )?(edit |attach |get .* (-w|--watch)\b|(port-forward|proxy)( [^&]*)?$)"
     r"|\b(logs|tail|journalctl) ([^|;&]* )?(-fu?|--follow)\b| -(it|ti) (.*\b(ba)?sh$|(?!.*-- ))"
 )
 EDITOR = re.compile(r"(sudo )?(vim?|nano) [^;&|]+")
