@@ -10,7 +10,6 @@ from core.lib.confidential.passwords import passwords_in_object
 from core.lib.kube import unreadable
 from core.lib.language import language, speaking, tr
 from core.models import Cluster
-from core.simulator.engine.history.past import earliest
 from core.simulator.engine.lifecycle.checkpoint import take_with_short_lock
 from core.teaching.expressions.cel_context import Mark
 from core.teaching.goals.home_files import provided_files
@@ -49,7 +48,7 @@ def recording_of(
 ) -> Recording:
     """Copy what a job needs. Raises Refused if the cluster's history does not reach back to `mark`."""
     row, start = Cluster.read(cluster.pk), Mark(mark["time"], mark["revision"], mark["seq"])
-    if row.revision < start.revision or start.time < earliest(row):
+    if not row.forgotten <= start.revision <= row.revision:
         raise Refused(tr("The cluster no longer has the start of this recording. Record the step again."))
     home = HomeDirectory(home_of_user(visitor_of(request).user))
     home.reload()
