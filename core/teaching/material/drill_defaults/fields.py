@@ -25,14 +25,13 @@ from core.teaching.material.folders.drill import (
 Defaults = dict[str, Any]
 """Each value by the key of its part and the name of its field, as in `cause.object`."""
 
-TESTED_MAX = 3  # addresses that start checked
 TEXT, SCRIPT = "text", "script"
 
 
 def defaults_of(found: Observations, proposed: Sequence[dict[str, Any]] = ()) -> Defaults:
     """Return the defaults in the current language. The `proposed` goals count only if no effect shows the fault."""
     cause = tr(found.causes[0].sentence)
-    tested = found.failing[:TESTED_MAX]
+    tested = found.failing[:1]  # the most public: a goal for one behind it would show the way to the cause
     has_effect = bool(tested or found.unready)
     defaults: Defaults = {
         f"{REPAIR}.wants": [each.goal() for each in tested] if has_effect else list(map(without_clue, proposed)),

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
+from difflib import SequenceMatcher
 
 from core.lib.kube.objects import Obj, key_of
 from core.lib.kube.page_addresses import PageAddress
@@ -38,6 +39,7 @@ class Observations:
     """What a trial has found.
 
     addresses   those that answer after the first repair; `failing` are those among them that fail without it
+    entered     the address of each page that the author has entered, by its URL, if it answers
     unready     the workloads that only the repair makes ready, as in `deployment/web`
     suspects    the objects that a learner can select, and `faulty` the likeliest one
     causes      the likeliest first
@@ -46,6 +48,7 @@ class Observations:
 
     addresses: list[Address] = field(default_factory=list)
     failing: list[Address] = field(default_factory=list)
+    entered: dict[str, Address] = field(default_factory=dict)
     unready: list[str] = field(default_factory=list)
     suspects: list[str] = field(default_factory=list)
     faulty: str = ""
@@ -66,9 +69,7 @@ def observe(beginning: Beginning, scripts: Scripts, seed: int, pages: Sequence[P
         unready = [each for each in _unready(broken, beginning.objects) if _is_ready(repaired, each)]
         found.unready = [reference(each) for each in unready]
         _add_cause(found, broken, repaired, _healthy(beginning, scripts, seed))
-        found.addresses = _answering(repaired, _addresses(repaired, pages))
-        answering = _answering(broken, found.addresses)
-        found.failing = [each for each in found.addresses if each not in answering]
+        _add_addresses(found, broken, repaired, pages)
         found.symptom = find_symptom(broken, repaired, found.failing, unready)
     for script in scripts.repairs[1:]:
         with opened.restore() as cluster:
@@ -116,11 +117,17 @@ def _needed_exceptions(repaired: VirtualCluster, originals: Sequence[Obj], opene
     return entries
 
 
-def _addresses(cluster: VirtualCluster, pages: Sequence[PageAddress]) -> list[Address]:
-    view = cluster.look()
-    entered = [address_of(page, view) for page in pages]
+def _add_addresses(
+    found: Observations, broken: VirtualCluster, repaired: VirtualCluster, pages: Sequence[PageAddress]
+) -> None:
+    view = repaired.look()
+    entered = {page.url: address_of(page, view) for page in pages}
     likely = list(dict.fromkeys(address_of(page, view) for page in likely_pages(view)))
-    return [each for each in dict.fromkeys([*entered, *likely[:OFFERED_MAX]]) if each]
+    candidates = dict.fromkeys([*entered.values(), *likely[:OFFERED_MAX]])
+    found.addresses = _answering(repaired, [each for each in candidates if each])
+    found.entered = {url: each for url, each in entered.items() if each and each in found.addresses}
+    answering = _answering(broken, found.addresses)
+    found.failing = [each for each in found.addresses if each not in answering]
 
 
 def _answering(cluster: VirtualCluster, addresses: list[Address]) -> list[Address]:
@@ -150,10 +157,17 @@ def _add_cause(
         likeliest = [causes.UNAVAILABLE]
     elif changes and not found.faulty:
         likeliest = [causes.MISSING]
+        found.faulty = _nearest(next(iter(changes)), found.suspects)
     possible = causes.matching_causes([path for paths in changes.values() for path in paths])
     found.causes = [*(likeliest or [causes.OTHER]), *possible]
     if found.faulty and found.faulty not in stopped:
         found.evidence = find_evidence(broken, repaired, found.faulty)
+
+
+def _nearest(missing: str, suspects: list[str]) -> str:
+    """A learner cannot select a deleted object. Return the one with the most similar name and namespace."""
+    name = missing.partition("/")[2]
+    return max(suspects, key=lambda each: SequenceMatcher(None, name, each.partition("/")[2]).ratio())
 
 
 def _changes(before: Snapshot, after: Snapshot) -> Iterator[tuple[str, list[str]]]:
@@ -168,8 +182,13 @@ def _changes(before: Snapshot, after: Snapshot) -> Iterator[tuple[str, list[str]
 
 def _stopped_components(broken: VirtualCluster, repaired: VirtualCluster) -> list[str]:
     """Return the machines and then the components that the repair starts, as a learner selects them."""
-    before, after = broken.look().parts, repaired.look().parts
+    before, after = _states(broken), _states(repaired)
     names = [name for name, state in before.items() if after.get(name, state) != state]
     machines = [name for name in names if name.startswith("node/")]
     others = ["etcd" if name.startswith("etcd") else name for name in names if name not in machines]
     return [*machines, *(f"component/{name}" for name in others)]
+
+
+def _states(cluster: VirtualCluster) -> dict[str, str]:
+    row = cluster.cluster
+    return dict([*row.members.values_list("name", "state"), *row.components.values_list("target", "state")])

@@ -6,6 +6,7 @@ again. Only the last returns HTML, so a slow action never replaces what the auth
     views.py, urls.py   the routes
     registry.py         the editor of each kind of exercise
     lab.py              the editor of labs, with `predictions.py` and `step_views.py`
+    drill.py            the editor of drills, with `drill_completion.py` and `drill_fields.py`
     editor.py           what all kinds share, and what each can replace
     outline.py          the entries of the list, with their proofs
     recording.py        the author's commands between *Record* and *Stop*

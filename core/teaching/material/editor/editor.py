@@ -79,7 +79,11 @@ class Editor:
 
     def open_cluster(self, edit: Edit) -> None:
         """Bring the working cluster to the start of the open entry."""
-        if backups := working_cluster.open_at(edit.request, edit.draft, edit.key or None):
+        self.open_cluster_at(edit, edit.key or None)
+
+    def open_cluster_at(self, edit: Edit, key: str | None) -> None:
+        """Bring the working cluster to a position, and tell the author about displaced files."""
+        if backups := working_cluster.open_at(edit.request, edit.draft, key):
             edit.notice = tr("Your own versions of some files have moved to: {paths}", paths=", ".join(backups))
 
     def keep_recording(self, edit: Edit, recorded: Recording) -> None:

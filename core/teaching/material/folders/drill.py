@@ -6,9 +6,11 @@ from dataclasses import replace
 from functools import cached_property
 from typing import Any, Self
 
+from core.lib.kube.objects import key_of
 from core.lib.language import tr
 from core.lib.releases import CURRENT_RELEASE
 from core.teaching.drills.drill import TASK
+from core.teaching.drills.guard_rails import WORKLOADS
 from core.teaching.drills.script import SCRIPTS
 from core.teaching.drills.steps import Cause, Debrief, Repair, Ticket
 from core.teaching.exercise_format.loading.loader import CARD, LESSON
@@ -42,7 +44,8 @@ class DrillFolder(LessonFolder):
     def new_files(cls, name: str, title: str, start: Capture) -> Files:
         """Return a drill without a fault and a repair. It loads, so that its cluster can be opened."""
         card = {"title": title, "about": "", "domain": "troubleshooting", "difficulty": "medium"}
-        card_fields = card | {"single_repair": True, "release": CURRENT_RELEASE}
+        variants = {"namespace": [_main_namespace(start)]}  # the default of its goals
+        card_fields = card | {"single_repair": True, "variants": variants, "release": CURRENT_RELEASE}
         hints = [
             tr("Reproduce the problem first, and read the error."),
             tr("Check each object that the application depends on, with `kubectl get`, `describe` and `logs`."),
@@ -215,6 +218,11 @@ def first_wrong_causes() -> list[str]:
 def sentences_of(general: Iterable[causes.GeneralCause]) -> list[str]:
     """Return causes in the current language."""
     return [tr(each.sentence) for each in general]
+
+
+def _main_namespace(start: Capture) -> str:
+    workloads = (each for each in start.objects if each["kind"] in WORKLOADS)
+    return next((key_of(each).namespace for each in workloads), "") or "default"
 
 
 def _summary(ticket: str) -> str:
