@@ -32,11 +32,15 @@ def hidden_fault_refusal(cluster: Cluster) -> str:
 
 
 def secret_filter(request: HttpRequest, cluster: Cluster, authored: str = "") -> SecretFilter:
+    """Return the filter for the confidential values of a cluster."""
+    known = confidential_values(cluster.pk)
+    return SecretFilter(placeholder_key(request), frozenset(known.values), frozenset(known.public), authored)
+
+
+def placeholder_key(request: HttpRequest) -> bytes:
     """Each user has a key, so that no other user can test a guess against a placeholder."""
     home = home_of_user(visitor_of(request).user)
-    key = salted_hmac(SALT, str(home), algorithm="sha256").digest()
-    known = confidential_values(cluster.pk)
-    return SecretFilter(key, frozenset(known.values), frozenset(known.public), authored)
+    return salted_hmac(SALT, str(home), algorithm="sha256").digest()
 
 
 def call[T](request: HttpRequest, function: Callable[..., T], *arguments: Any) -> T:

@@ -20,7 +20,11 @@ def start_of(request: HttpRequest, cluster: Cluster) -> Capture:
     """Return the manifests and the set-up of a cluster, with placeholders for confidential values. Raises Refused."""
     if refusal := jobs.hidden_fault_refusal(cluster):
         raise Refused(refusal)
-    found = jobs.call(request, describe_start, state_of(cluster), jobs.secret_filter(request, cluster))
+    return checked(jobs.call(request, describe_start, state_of(cluster), jobs.secret_filter(request, cluster)))
+
+
+def checked(found: Capture) -> Capture:
+    """Return a description that an exercise can start from, with its notes as sentences. Raises Refused."""
     found.omitted = [f"{note}." for note in omission_notes(map(translate_noted, found.omitted))]
     if found.has_node_aliases:
         raise Refused(tr("An exercise cannot have the node names of a course kit. Use a cluster without them."))

@@ -9,6 +9,8 @@ A draft is one database row with the exercise's ordinary files. docs/internals/d
     trying.py                *Try as a student*
     working_cluster.py       the cluster in which the author records; `replays.py` has its jobs
     proposals/               the goals for a recorded step
+    drill_defaults/          the symptom, the goals and the diagnosis for a recorded fault and repair
+    findings.py              a drill from a report's finding, with `finding_drill.py` and `finding_scripts.py`
     drafts.py                storing a draft
     proofs.py                proving it after each edit, with `proof_records.py` and `proof_digests.py`
     folders/                 editing its files without losing anything

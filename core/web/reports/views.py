@@ -49,6 +49,7 @@ def page(request: HtmxHttpRequest, name: str = "") -> HttpResponse:
         "is_read_only": bool(name) and request.visitor.is_read_only(name),
         "has_labs": may_create,
         "may_create": may_create,
+        "teaches": Permission.TEACH in request.visitor.rights(),
     }
     if run:
         context |= _report_context(request, stored, run)

@@ -53,7 +53,7 @@ def report(source: dict[str, bytes] | Checkpoint, options: Options, workers: int
 
 def recording(stored: StoredBaseline, experiment: Experiment, language: str) -> Iterator[bytes]:
     """Repeat a row's experiment, and yield its recording."""
-    checkpoint = _unpacked(stored)
+    checkpoint = unpacked(stored)
     experiment = rewritten(experiment, CheckpointFilter(checkpoint).aliases.resolved)
     runner = injection.replay(checkpoint, experiment)
     Cluster.objects.filter(pk=runner.cluster.pk).update(clock_base=runner.now(), paused=True)
@@ -72,6 +72,7 @@ def _packed(state: Checkpoint) -> StoredBaseline:
     return StoredBaseline(clusterfile.write(whole, clusterfile.Header("baseline")), cluster["signing_key"])
 
 
-def _unpacked(stored: StoredBaseline) -> Checkpoint:
+def unpacked(stored: StoredBaseline) -> Checkpoint:
+    """Return the cluster of a stored baseline."""
     _, state = clusterfile.read(BytesIO(stored.baseline))
     return replace(state, cluster=state.cluster.with_values(signing_key=stored.signing_key))

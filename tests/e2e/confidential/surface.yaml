@@ -65,7 +65,7 @@ others:
      stand-in,
      do-programme, "/api/clusters/{name}/fork", "/api/clusters/{name}/reset", "/api/clusters/{name}/clock/{action}",
      resilience-start, resilience-cancel, resilience-delete, report-start, report-cancel, report-delete,
-     resilience-open, report-open, do-users,
+     resilience-open, report-open, resilience-drill, report-drill, do-users,
      material-new, material-copy, material-edit-upload, material-publish, material-try, material-delete,
      begin-lab, lab-draft, do-lab, link-exercise, link-manifests, link-cluster, begin-drill, exam-task, exam-flag,
      end-exam, begin-exam, do-challenge, begin-script, do-showing, do-poll, change-teams, do-live-drill, ask-to-project,

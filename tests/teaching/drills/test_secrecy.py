@@ -64,6 +64,7 @@ WITHOUT_CLUSTER_STATE = {
         "resilience-cancel",
         "resilience-delete",
         "resilience-open",
+        "resilience-drill",
         "resilience-file",
         "resilience-replay",
     ),
