@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from django.urls import URLPattern, URLResolver, get_resolver
 
 MODULES = ("core.web.dashboard.urls", "core.web.reports.urls", "core.teaching.urls")
-LEFT_OUT = ("api-docs", "do-share", "kubeconfig", "save-drill")
+LEFT_OUT = ("api-docs", "do-share", "kubeconfig")
 
 
 def _routes(resolver: URLResolver) -> Iterator[URLPattern]:

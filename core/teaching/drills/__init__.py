@@ -21,7 +21,6 @@
     kind, urls                      the parts that `KIND` registers
     session, results                a learner's run, and its outcome
     goal_list                       the last check of a run, goal by goal
-    saving/                         *Save as drill*
     starting, page, views           starting a run, its column on the lab page, and the list
     practice, curricula, activity   progress, the CKA and CKAD weights, and drills as assignments
     timeline, post_mortem           the debrief's timeline, and its Markdown file

@@ -54,7 +54,7 @@ NO_CHAOS = noted("The experiments of Chaos Mesh")
 
 @dataclass(slots=True)
 class Capture:
-    """`setup` and `repair` are commands; `repair` is a suggestion. `suspects` can be named as the faulty object."""
+    """A cluster as its shape, its manifests, and the commands of its `setup`."""
 
     members: int
     workers: int
@@ -62,8 +62,6 @@ class Capture:
     layout: str = "managed"
     objects: list[Obj] = field(default_factory=list)
     setup: list[str] = field(default_factory=list)
-    repair: list[str] = field(default_factory=list)
-    suspects: list[str] = field(default_factory=list)
     has_node_aliases: bool = False
     options: dict[str, Any] = field(default_factory=dict)
     added_machines: list[str] = field(default_factory=list)
@@ -86,7 +84,7 @@ class Differences(NamedTuple):
 def capture(state: Checkpoint) -> Capture:
     """Return the description of a cluster."""
     with VirtualCluster.restore(state) as cluster:
-        found, parts = shape_of(cluster), cluster.look().parts
+        found = shape_of(cluster)
         if found.workers > WORKERS_MAX or found.has_node_aliases:
             return found
         objects = UserObjects(cluster.look().registry.by_name)
@@ -101,8 +99,6 @@ def capture(state: Checkpoint) -> Capture:
         found.setup += node_files.shared_file_commands(cluster)
         found.setup += terminations(cluster, new_parts)
         _add_faults(found, cluster, [line for obj in own.values() for line in _without_running_pods(cluster, obj)])
-    components = (part if part.startswith("node/") else f"component/{part}" for part in new_parts if part in parts)
-    found.suspects = [*sorted(own), *sorted({"component/etcd", *components})]
     return found
 
 
@@ -204,8 +200,6 @@ def _add_object(found: Capture, cluster: VirtualCluster, obj: Obj, manifest: Obj
     if is_done and _repositories(previous) != _repositories(obj):  # the guard rails would demand the old application
         return
     found.setup.append(as_earlier_revision(manifest, previous))
-    if not is_done:
-        found.repair.append(f"kubectl rollout undo {argument_of(obj)}")
 
 
 def previous_revision(cluster: VirtualCluster, deployment: Obj) -> Obj | None:
@@ -245,7 +239,7 @@ def _without_running_pods(cluster: VirtualCluster, obj: Obj) -> Iterator[str]:
 
 
 def _add_faults(found: Capture, cluster: VirtualCluster, replacements: list[str]) -> None:
-    """The faults that can stop the API come after the last kubectl command, and are repaired first."""
+    """The faults that can stop the API come after the last kubectl command."""
     faults, edits = list(fault_commands(cluster)), list(_file_edits(found, cluster))
     found.setup += (fault.inject for fault in faults if not fault.repair)
     lines = [fault.inject for fault in faults if fault.repair]
@@ -257,7 +251,6 @@ def _add_faults(found: Capture, cluster: VirtualCluster, replacements: list[str]
     found.setup += (command for step in steps if step.stops_api for command in step.commands)
     if steps:
         found.setup.append(run(NOTICE_SECONDS))
-    found.repair[:0] = [fault.repair for fault in faults if fault.repair]
 
 
 def _file_edits(found: Capture, cluster: VirtualCluster) -> Iterator[Step]:

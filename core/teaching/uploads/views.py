@@ -114,7 +114,7 @@ def _check_demo(request: HttpRequest, path: Path) -> str:
 
 @require_GET
 def download(request: HttpRequest, pack: str) -> HttpResponse:
-    """Return an upload, or a saved drill, as a zip file."""
+    """Return an upload as a zip file."""
     if (content := export(pack)) is None:
         raise Http404
     return HttpResponse(

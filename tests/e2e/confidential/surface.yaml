@@ -49,7 +49,7 @@ filter:
 
 others:
   a whole copy, whose page or manual says that it includes Secrets:
-    [cluster-file, "/api/clusters/{name}/file", hand-in, submission-file, submission-copy, save-drill, kubeconfig,
+    [cluster-file, "/api/clusters/{name}/file", hand-in, submission-file, submission-copy, kubeconfig,
      cluster export, backup]
   only for a user who can read the cluster's Secrets anyway:
     [compare, record, by-hand, by-hand-preview, by-hand-advice, cluster-check, cluster-kinds, cluster-schema,

@@ -19,7 +19,6 @@ def test_the_released_salts_are_unchanged():
         "core.classroom.runs",
         "core.classroom.sessions",
         "core.dashboard.people.links",
-        "core.labs.drills.saving.views",
         "core.labs.handing",
         "core.labs.parsing.pictures",
     }

@@ -7,7 +7,6 @@ from playwright.sync_api import Browser, Page, expect
 from tests.support.hostile.packs import packed
 from tests.support.machine import Machine
 from tests.support.teaching.labs.custom_lab import CARD, SVG
-from tests.support.web.dashboard.menus import from_menu
 
 WRITTEN = "---\nkind: write\ntitle: Explain\nask: Why?\nsetup: '> run 1s'\n---\n![A drawing](a.svg)\n"
 
@@ -59,7 +58,7 @@ def test_axe_finds_nothing_in_a_resilience_step(empty_machine: Machine, browser:
 
 
 @pytest.mark.soak
-def test_axe_finds_nothing_in_a_written_answer_or_in_save_as_drill(empty_machine: Machine, browser: Browser) -> None:
+def test_axe_finds_nothing_in_a_written_answer(empty_machine: Machine, browser: Browser) -> None:
     page = browser.new_page(viewport={"width": 1280, "height": 800}, reduced_motion="reduce")
     home = f"http://127.0.0.1:{empty_machine.port}"
     content = packed({"lab.yaml": CARD, "lesson.md": WRITTEN, "a.svg": SVG}).read()
@@ -69,9 +68,6 @@ def test_axe_finds_nothing_in_a_written_answer_or_in_save_as_drill(empty_machine
     try:
         page.get_by_role("button", name="Start: Mine").click(timeout=60_000)
         expect(page.get_by_label("Why?", exact=True)).to_be_visible()
-        check(page)
-        from_menu(page, "Save as drill").click()
-        expect(page.locator("#save-drill")).to_be_visible()
         check(page)
     finally:
         page.goto(f"{home}/own-labs/")

@@ -246,3 +246,12 @@ def test_the_card_the_diagnosis_and_the_path_are_editable(client):
     assert (drill.card.difficulty, drill.card.domain) == ("hard", "networking")
     assert drill.cause.others == ("A: b", "- c", "no")
     assert [(clue.run, clue.say) for clue in drill.debrief.path] == [("ls", "Files.")]
+
+
+def test_the_owner_of_a_cluster_must_be_an_instructor(client, settings, django_user_model):
+    settings.IS_SHARED = True
+    client.force_login(owner := django_user_model.objects.create_user("owner"))
+    name = World(members=1, workers=0).cluster.name
+    Cluster.objects.update(owner=owner)
+    assert "New drill" not in client.get(f"/clusters/{name}/").text
+    assert client.post(reverse("material-new"), {"kind": "drill", "cluster": name}).status_code == 403

@@ -91,7 +91,6 @@ PAGES = {
     "drills/list.html": ("drills/", "phone"),
     "drills/start.html": ("drills/release-never-arrives/", "screen"),
     "drills/exam_start.html": ("exams/ckad-short/", "phone"),
-    "drills/save.html": (f"{STAGE}save-as-drill/", "laptop"),
     "glossary/page.html": ("glossary/", "phone"),
     "labs/demos.html": ("demos/", "laptop"),
     "manual/index.html": ("manual/", "laptop"),
@@ -671,7 +670,7 @@ def test_an_exam_a_debrief_and_a_game_day(visit: Visit) -> None:
     one.press("#pane-bar [data-pane-open=diagram]", "#picture .hit")
     one.judge("a task of an exam")
     task = one.page.url
-    one.page.goto(task.replace("/lab/", "/save-as-drill/"))
+    one.page.goto(task.replace("/lab/", "/resilience/"))
     one.see("main a[href$='/lab/']")
     one.judge("drills/closed.html")
     one.page.goto(exam)
