@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 from core.lib.kube.aliases import aliases_of
 from core.lib.kube.manifests import manifest_of, template_of
-from core.lib.kube.node_pools import FIRST_MACHINES, NODE_POOLS, machines_in
+from core.lib.kube.node_pools import FIRST_MACHINES, NODE_POOLS, is_pool, machines_in
 from core.lib.kube.objects import Obj, controller_of, is_deleting
 from core.lib.language import noted
 from core.linux.kernel.encoding import to_text
@@ -89,6 +89,7 @@ def capture(state: Checkpoint) -> Capture:
             return found
         objects = UserObjects(cluster.look().registry.by_name)
         own, changed, new_parts = compare_with_new(found, cluster, objects)
+        changed = [(old, now) for old, now in changed if not is_pool(old)]  # the manifests have them
         found.setup += (change_command(*versions) for versions in changed)
         found.in_setup += (now for _, now in changed if now)
         own = _without_chaos_mesh(found, own)
