@@ -10,6 +10,7 @@ again. Only the last returns HTML, so a slow action never replaces what the auth
     editor.py           what all kinds share, and what each can replace
     outline.py          the entries of the list, with their proofs
     recording.py        the author's commands between *Record* and *Stop*
+    positions.py        where the working cluster is in the exercise
     commands.py         a script as a list of commands
     goals.py            the checkboxes of goals; `goal_forms.py` adds a goal
     fields.py           text fields, and conflicts between two tabs

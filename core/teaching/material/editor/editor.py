@@ -6,7 +6,7 @@ from typing import Any, ClassVar
 
 from core.lib.language import noted, tr
 from core.teaching.material import working_cluster
-from core.teaching.material.editor import fields, goal_forms, goals, recording
+from core.teaching.material.editor import fields, goal_forms, goals, positions, recording
 from core.teaching.material.editor.commands import without_command
 from core.teaching.material.editor.edit import Edit, EditRefused, undo
 from core.teaching.material.editor.fields import TextField
@@ -95,17 +95,17 @@ class Editor:
         recording.refuse_while_recording(edit)
         edit.set_state(position=None)
         self.open_cluster(edit)
-        edit.set_state(position={"at": self.position(edit), "cluster": edit.draft.cluster_id})
+        positions.remember(edit, self.position(edit))
 
     def needs_opening(self, edit: Edit) -> bool:
         """Whether the cluster is at another position than the open entry."""
         position = self.position(edit)
-        is_there = edit.state("position") == {"at": position, "cluster": edit.draft.cluster_id}
-        return bool(position) and not is_there and not recording.current(edit)
+        return bool(position) and not positions.is_at(edit, position) and not recording.current(edit)
 
     def record(self, edit: Edit) -> None:
-        """Begin a recording. The cluster is restored first, because a replay would lack what the author has tried."""
-        self.open(edit)
+        """Begin a recording. It undoes what the author has tried, which a replay would lack."""
+        if not positions.is_untouched_at(edit, self.position(edit)):
+            self.open(edit)
         recording.begin(edit)
 
     def stop(self, edit: Edit) -> None:

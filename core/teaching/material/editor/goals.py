@@ -1,7 +1,7 @@
 """The goals of a part, with a checkbox for each field.
 
 The files have only the checked goals. The editor's state also has those that it *offers*, so that the author can check
-one again, and those that it has *proposed*, which the next recording replaces.
+one again, and those that it has *proposed*, which the next recording replaces unless the author has *added* them.
 """
 
 from collections.abc import Callable
@@ -53,12 +53,14 @@ def accept_any_value(edit: Edit) -> None:
 def add(edit: Edit, goal: Goal) -> None:
     """Add a goal that the author has described."""
     change_wants(edit, lambda wants: wants if goal in wants else [*wants, goal])
+    _keep(edit, "added", [*_kept(edit, "added"), goal])
 
 
 def proposed_for(edit: Edit, recorded: Recording, text: str, *, is_repair: bool = False) -> list[Goal]:
     """Return the goals of the open part after a recording, and offer the optional ones. The author's own goals stay."""
     earlier = [subject_of(goal) for goal in _kept(edit, "proposed")]
-    own = [goal for goal in wants_of(edit.folder, edit.key) if subject_of(goal) not in earlier]
+    added = _kept(edit, "added")
+    own = [goal for goal in wants_of(edit.folder, edit.key) if goal in added or subject_of(goal) not in earlier]
     proposed = proposing.propose(
         edit.request,
         recorded.cluster,
@@ -68,11 +70,11 @@ def proposed_for(edit: Edit, recorded: Recording, text: str, *, is_repair: bool 
         namespace=_namespace(edit),
         is_repair=is_repair,
     )
-    own_subjects = [subject_of(goal) for goal in own]
+    own_subjects = [subject_of(goal) for goal in own if goal not in added]
     offered = [*proposed.goals, *proposed.optional]
     _keep(edit, "offered", offered)
     _keep(edit, "proposed", [goal for goal in offered if subject_of(goal) not in own_subjects])
-    return [*own, *(goal for goal in proposed.goals if subject_of(goal) not in own_subjects)]
+    return [*own, *(goal for goal in proposed.goals if subject_of(goal) not in own_subjects and goal not in own)]
 
 
 def loosen(edit: Edit, recorded: Recording) -> None:

@@ -5,7 +5,7 @@ from typing import Any, ClassVar
 
 from core.lib.language import marked, noted, tr
 from core.teaching.exercise_format.declared_goals.sentences import describe
-from core.teaching.material.editor import fields, goal_forms, goals, predictions
+from core.teaching.material.editor import fields, goal_forms, goals, positions, predictions
 from core.teaching.material.editor.commands import commands_of, without_command
 from core.teaching.material.editor.edit import Edit
 from core.teaching.material.editor.editor import Action, Editor
@@ -98,8 +98,8 @@ class LabEditor(Editor):
             return folder if stored_view(step.fields) else _with_view(folder, edit)
 
         edit.change(store, undo=noted("You replaced the recording.") if edit.part.script.strip() else "")
-        position = _position(edit.folder, edit.key, is_solved=True)
-        edit.set_state(position={"at": position, "cluster": edit.draft.cluster_id})
+        if not edit.notice:  # otherwise, the script lacks something that the cluster has
+            positions.remember(edit, _position(edit.folder, edit.key, is_solved=True))
 
     def add_goal(self, edit: Edit) -> None:
         """In a prediction, the goal confirms the right answer."""

@@ -13,7 +13,7 @@ from core.lib.language import translate_noted
 from core.simulator.jobs.protocol import JobFailed
 from core.teaching.history_scripts.starts import Refused
 from core.teaching.material import drafts, working_cluster
-from core.teaching.material.editor import fields, recording
+from core.teaching.material.editor import fields, positions, recording
 from core.teaching.material.editor.edit import Edit
 from core.teaching.material.editor.editor import Editor
 from core.teaching.material.editor.registry import EDITORS
@@ -31,10 +31,12 @@ REFUSALS = (CannotEdit, Refused, JobFailed)
 @require_GET
 def page(request: HttpRequest, pk: int) -> HttpResponse:
     """Show the dashboard of the working cluster, with the list beside it."""
-    edit, editor = _edit(request, pk, request.GET.get("part", CARD_KEY))
+    edit, editor = _edit(request, pk, CARD_KEY)
+    is_new = edit.draft.cluster_id is None
     cluster = working_cluster.ensure(request, edit.draft)
-    if "part" not in request.GET:
-        edit.key = recording.current(edit).get("key", CARD_KEY)
+    if is_new:
+        positions.remember(edit, editor.position(edit))
+    edit.key = request.GET.get("part", recording.current(edit).get("key", CARD_KEY))
     return render(request, "material/editor/page.html", context_of(request, cluster) | _list_context(edit, editor))
 
 
