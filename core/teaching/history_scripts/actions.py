@@ -173,7 +173,10 @@ def add_waits(cluster: Cluster, actions: list[Action], now: float, *, is_demo: b
     changes = change_times(cluster, int(actions[0].revision))
     for number, action in enumerate(actions, 1):
         later = actions[number:]
-        start, end = action.skip_to or action.time, later[0].time if later else now
+        end = later[0].time if later else now
+        if action.skip_to:
+            action.skip_to = timeline.end_of_skip(action.skip_to, end, changes.of_pods)
+        start = action.skip_to or action.time
         if seconds := timeline.late_effect(start, end, changes.of_pods):
             action.scene.after = timeline.long_wait(seconds, is_demo=is_demo)
         elif action.changes_cluster and not (later and later[0].skip_to):

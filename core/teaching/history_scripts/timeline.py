@@ -15,6 +15,7 @@ TOTAL_MAX = 900
 NOTICE_SECONDS = 60  # until the cluster has noticed a silent node
 LATE_MIN, LATE_MAX = 30, 600  # after a command; `settle` waits for an earlier effect
 BUSY_SECONDS = 5  # around a command, in which a change shows that the cluster had not settled
+SKIP_MARGIN = 15  # by which a replay's timers can be later, because the steps before it took another time
 LOSES_NODE = re.compile(r"(kill|pause|partition|terminate|one-way|loss) .*\b(node|kubelet|runtime)/|ssh ")
 
 
@@ -62,6 +63,12 @@ def late_effect(start: float, end: float, effects: Iterable[float]) -> float:
     """Return the seconds from `start` to a late effect before `end`, such as an eviction from a lost node, or 0."""
     seconds = max((time - start for time in effects if start < time < min(end, start + LATE_MAX)), default=0)
     return seconds if seconds > LATE_MIN else 0
+
+
+def end_of_skip(skip_to: float, end: float, effects: Iterable[float]) -> float:
+    """Return until when a script waits for a skip. If the skip ended at an effect before `end`, a replay must see it."""
+    awaited = [time for time in effects if skip_to - BUSY_SECONDS <= time < min(end, skip_to + LATE_MIN)]
+    return max(awaited) + SKIP_MARGIN if awaited else skip_to
 
 
 def is_cut_short(start: float, end: float, changes: Iterable[float]) -> bool:

@@ -12,6 +12,7 @@ from core.simulator.engine.history import forks
 from core.simulator.engine.injection.node_drain import drain
 from core.simulator.engine.lifecycle.checkpoint import take
 from core.simulator.faults import act
+from core.teaching.history_scripts import timeline
 from core.teaching.history_scripts.jobs import Refused, secret_filter
 from core.teaching.history_scripts.recording import lines_since, mark_of, recorded_since
 from core.teaching.history_scripts.starts import describe_start
@@ -155,6 +156,11 @@ def test_a_skip_includes_the_time_before_it(author_with):
         forks.record_at(world.cluster, ClockSet(False, 30, skip_to=world.now + 20), world.now)
         wait(world, 20)
     assert re.findall(r"run \d+s", author.recorded().script) == ["run 30s", "run 30s"]
+
+
+@pytest.mark.parametrize(("effect", "until"), [(20, 100), (99, 114), (102, 117), (125, 100)])
+def test_a_replay_waits_beyond_the_effect_at_which_a_skip_ended(effect, until):
+    assert timeline.end_of_skip(100, 120, [effect]) == until
 
 
 def test_the_script_waits_as_the_author_has(author_with):
