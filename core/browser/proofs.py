@@ -75,7 +75,7 @@ def prove(path: Path) -> Iterator[Note]:
     elif lab.experiment:
         yield from game_days.prove(path, SEED, most=1)
     elif has_solution(path):
-        yield from map(_as_strict, labs.prove(path))
+        yield from map(_as_strict, labs.prove_solution(path))
     else:
         yield Note(f"it has no {SOLUTION}")
 

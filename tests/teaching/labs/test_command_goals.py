@@ -113,8 +113,8 @@ def test_a_sub_path_mount_needs_a_restart(home):
 @pytest.mark.parametrize(
     ("goal", "solution", "reason"),
     [
-        ("run: sleep infinity", "", "600 s of cluster time"),
-        ("run: test -f missing", "", "was not met"),
+        ("run: sleep infinity", "> true\n", "600 s of cluster time"),
+        ("run: test -f missing", "> true\n", "was not met"),
         ("request: 'http://web'", "> kill node/worker-1\n", "could not start the Pod"),
     ],
 )

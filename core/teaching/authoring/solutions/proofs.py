@@ -14,7 +14,7 @@ from core.teaching.authoring.solution_file import SOLUTION, has_solution, read_s
 from core.teaching.authoring.solutions.player import Player, create_cluster
 from core.teaching.authoring.solutions.reasons import reasons
 from core.teaching.authoring.solutions.step_proofs import NO_SOLUTION, SETUP_FAILED, StepProofs
-from core.teaching.exercise_format.loading.loader import CARD, LESSON
+from core.teaching.exercise_format.loading.loader import CARD, LESSON, read_lab
 from core.teaching.exercise_format.model.lab import Lab, find_step
 from core.teaching.exercise_format.model.requirements import needs_server
 from core.teaching.exercise_format.steps import ActStep, Observe, Predict
@@ -66,6 +66,13 @@ def prove(folder: Path) -> Iterator[Note]:
     except ScriptFailed as error:  # of the initial objects, or of the first step's set-up
         is_setup = str(error).startswith(LESSON)
         yield _setup_note(error, 0) if is_setup else Note.failed(str(error))
+
+
+def prove_solution(folder: Path) -> Iterator[Note]:
+    """Prove only that the solution passes each step. Raises BadLab or ScriptFailed."""
+    lab = read_lab(folder)
+    with create_cluster(lab) as cluster, closing(Player(lab, cluster)) as player:
+        yield from StepProofs(player, read_solution(folder), tests_openings=False).notes()
 
 
 def _playable_solution(folder: Path, problems: Problems) -> Script | None:

@@ -53,11 +53,13 @@ class StepFailed(Exception):
 class StepProofs:
     """One play of a solution.
 
-    is_whole  whether the player has all steps of the lab, and not only those before a mistake
+    is_whole        whether the player has all steps of the lab, and not only those before a mistake
+    tests_openings  whether a task must be unmet when it opens, and after only waiting
     """
 
-    def __init__(self, player: Player, solution: Script, *, is_whole: bool) -> None:
+    def __init__(self, player: Player, solution: Script, *, is_whole: bool = True, tests_openings: bool = True) -> None:
         self._player, self._solution, self._is_whole = player, solution, is_whole
+        self._tests_openings = tests_openings
         self._steps = player.lab.steps
         self._incidents = IncidentLog(player)
         self._commands: list[Exchange] = []  # that the current step has run
@@ -94,7 +96,7 @@ class StepProofs:
     def _begin(self) -> Note:
         step = self._steps[self._place]
         self._commands, self._opened = [], None
-        if isinstance(step, ActStep):
+        if isinstance(step, ActStep) and self._tests_openings:
             self._opened = OpenedTask.of(self._player, step)
         if isinstance(step, Predict):
             self._predictions[self._place] = step
