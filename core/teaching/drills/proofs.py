@@ -178,8 +178,8 @@ def _trials(drill: DrillLab, broken: BrokenCluster, expectations: Expectations) 
         with broken.restore() as cluster:
             problems = _play(cluster, drill.scripts.symptom)
             yield _transcript(drill.scripts.symptom, cluster)
-        for problem in problems:
-            yield Note.failed(problem.text, SYMPTOM_MISSING.format(problem=command_message(problem.text)))
+        for note in problems:
+            yield Note.failed(note.text, SYMPTOM_MISSING.format(problem=command_message(note.text)))
         yield Note.proven(SCRIPTS, drill.scripts.symptom.line)
     if drill.debrief.path:
         yield from _prove_path(drill.debrief.path, broken)

@@ -6,7 +6,7 @@ from django.contrib.auth.models import User
 
 from core.models import ExerciseDraft
 from core.teaching.authoring.ownership import role_of
-from core.teaching.authoring.solutions.proofs import has_solution
+from core.teaching.authoring.solution_file import has_solution
 from core.teaching.demos.script_registry import read_added
 from core.teaching.exercise_format.loading.registry import added_labs, uploads_folder
 from core.teaching.exercise_format.model.lab import Lab

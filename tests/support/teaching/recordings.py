@@ -4,8 +4,8 @@ from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path
 
+from core.teaching.authoring.solution_file import read_solution
 from core.teaching.authoring.solutions.player import WORDS, Player, create_cluster
-from core.teaching.authoring.solutions.proofs import read_solution
 from core.teaching.demos.script import read_script
 from core.teaching.demos.virtual import VirtualDemo
 from core.teaching.drills.script import read_scripts
