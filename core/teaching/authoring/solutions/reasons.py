@@ -4,10 +4,11 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from core.lib.language import phrase
-from core.teaching.exercise_format.clauses import Must
+from core.teaching.exercise_format.clauses import AccessClause, Must
 from core.teaching.exercise_format.model.step import Finding, StepStatus
 from core.teaching.exercise_format.steps import ActStep
 from core.teaching.exercise_format.steps.act import command_goals
+from core.teaching.expressions.cel_context import CelContext
 from core.teaching.expressions.compiling import BadExpression, Expression, NotYet
 from core.teaching.goals.advice.advisor import Advisor
 from core.teaching.runs.lab_run import LabSession
@@ -41,6 +42,9 @@ def reasons(session: LabSession, place: int) -> Iterator[str]:
     if isinstance(step, ActStep):
         expressions = [goal.that for goal in step.wants if isinstance(goal, Must)]
         yield from (f"{goal.say} {output}" for goal in command_goals(step) if (output := goal.check(context).output))
+        for goal in (each for each in step.wants if isinstance(each, AccessClause)):
+            if difference := replace(goal, hides_values=False).check(context).reason:
+                yield f"{goal.say} {difference}"
         if reference := step.broken_reference(context):
             source = "/".join(filter(None, reference.source.address))
             yield f"{source}: {reference.reason} If the step is meant to end like this, set `broken_references: true`."
@@ -48,6 +52,9 @@ def reasons(session: LabSession, place: int) -> Iterator[str]:
     elif question:
         expressions = [each for each in (question.when, question.truth) if each]
     for expression in expressions:
+        if expression.is_generated:
+            yield from _unmet_declared_goal(expression, context)
+            continue
         subject = f"{expression.place}: `{' '.join(expression.text.split())}`"
         try:
             value = context.ask(expression)
@@ -62,3 +69,11 @@ def reasons(session: LabSession, place: int) -> Iterator[str]:
                 yield f"it sees only the namespace {context.namespace}; the field `namespace` changes that"
             if found := context.explain(expression):
                 yield "{}: found {!r}, expected {!r}".format(*found.mismatch)
+
+
+def _unmet_declared_goal(expression: Expression, context: CelContext) -> Iterator[str]:
+    """Leave out the expression, which the author has not written."""
+    if not context.holds(expression):
+        yield f"{expression.place}: this goal is not met"
+        if found := context.explain(expression):
+            yield "{}: found {!r}, expected {!r}".format(*found.mismatch)

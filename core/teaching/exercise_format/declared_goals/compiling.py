@@ -54,11 +54,6 @@ class GoalScope(NamedTuple):
 DEFAULT_SCOPE = GoalScope()
 
 
-def to_cel(goal: Mapping[str, Any], scope: GoalScope = DEFAULT_SCOPE) -> str:
-    """Return the text of `to_expression`. Raises BadLab."""
-    return to_expression(goal, scope).text
-
-
 def to_expression(goal: Mapping[str, Any], scope: GoalScope = DEFAULT_SCOPE) -> Expression:
     """Return the expression of a declared goal or of a `that` goal, given as the mapping of its YAML. Raises BadLab."""
     fields = fields_of(goal)

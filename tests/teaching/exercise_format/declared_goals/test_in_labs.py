@@ -2,6 +2,7 @@
 
 import pytest
 
+from core.teaching.authoring.solutions.reasons import reasons
 from core.teaching.exercise_format.declared_goals.compiling import to_expression
 from tests.support.teaching.labs.small_lessons import played, shown, write_steps
 
@@ -92,6 +93,9 @@ def test_unmet_goal_names_the_difference(tmp_path):
         assert "in the namespace kube-public" in shown(player, f"{CREATE} -n kube-public")
         shown(player, CREATE, "kubectl expose deployment api --port=80", "kubectl create configmap settings")
         feedback = shown(player, f"kubectl run big --image=nginx --overrides='{limited}'", "run 15s")
+        for_author = "\n".join(reasons(player.session, 0))
+    assert "found '80', expected '8080'" in for_author
+    assert "objects." not in for_author
     assert "ports.targetPort set to “80”, but this goal needs “8080”" in feedback
     assert "replicas set to “2”, but this goal needs “3”" in feedback
     assert "image set to “nginx:1.27”, but this goal needs “nginx:1.28”" in feedback
@@ -114,6 +118,7 @@ def test_hidden_answer_is_in_neither_sentence_nor_feedback(tmp_path, fields):
     with played(write_steps(tmp_path, task(*goals, **fields))) as player:
         feedback = shown(player, CREATE, "kubectl create configmap answr", "echo x > notes", "run 15s")
         text = " ".join([feedback, *(goal.say for goal in player.lab.steps[0].wants)])
+        assert "list pods" in "".join(reasons(player.session, 0)), "the author gets the difference"
     assert "Deployment api" in text
     assert [word for word in ("“7”", " 7", "1.28", "answer", "controller-manager", "list pods") if word in text] == []
 
