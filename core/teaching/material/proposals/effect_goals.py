@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from core.lib.kube.objects import Obj, controller_of, key_of, labels_of
 from core.lib.kube.pods import containers_of, is_ready, node_of, workload_of
-from core.lib.kube.wellknown import RESTARTED
+from core.lib.kube.wellknown import RESTARTED, SERVICE_NAME
 from core.linux.network.reachability import is_active
 from core.teaching.material.proposals.differences import settings_of
 from core.teaching.material.proposals.goal_fields import ANY, Goal, fields_of, leaves
@@ -146,7 +146,7 @@ def _endpoints(step: RecordedStep, service: Obj) -> Iterator[Candidate]:
 def _endpoint_ports(step: RecordedStep, service: Obj) -> set[int]:
     namespace, name = key_of(service)
     slices = (each for each in step.after(SLICES) if key_of(each).namespace == namespace)
-    own = (each for each in slices if labels_of(each).get("kubernetes.io/service-name") == name)
+    own = (each for each in slices if labels_of(each).get(SERVICE_NAME) == name)
     return {port["port"] for each in own for port in each.get("ports") or () if "port" in port}
 
 

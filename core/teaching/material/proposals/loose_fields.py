@@ -5,12 +5,13 @@ from typing import Any
 
 from core.lib.kube.objects import Obj
 from core.lib.kube.resources import REGISTRY
+from core.lib.kube.taints import NOT_READY, UNREACHABLE
 from core.teaching.exercise_format.declared_goals.values import escaped
 from core.teaching.material.proposals.goal_fields import ANY, is_list_of_mappings
 
 FREELY_NAMED = ("containers", "initContainers", "volumes", "volumeMounts", "ports")
 """The lists in which the author picks any name for an item."""
-ADMISSION_TOLERATIONS = ("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable")
+ADMISSION_TOLERATIONS = (NOT_READY, UNREACHABLE)
 PROBES = ("readinessProbe", "livenessProbe", "startupProbe")
 UNSET: tuple[tuple[str, Any], ...] = (
     ("serviceAccountName", "default"),

@@ -80,7 +80,7 @@ def _is_generated(obj: Obj) -> bool:
 def _generated_prefix(obj: Obj) -> str:
     """Of `web-5d4f8c7b9-x2k4q`, the hash of the template is generated too."""
     prefix = obj["metadata"].get("generateName") or f"{key_of(obj).name.rpartition('-')[0]}-"
-    template_hash = obj["metadata"].get("labels", {}).get("pod-template-hash", "")
+    template_hash = labels_of(obj).get(TEMPLATE_HASH, "")
     return str(prefix.removesuffix(f"{template_hash}-") if template_hash else prefix)
 
 

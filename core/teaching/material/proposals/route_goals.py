@@ -7,14 +7,13 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 from core.lib.kube.gateways import GATEWAYS, HTTP_ROUTES
-from core.lib.kube.ingresses import INGRESSES
+from core.lib.kube.ingresses import INGRESSES, REWRITE_TARGET
 from core.lib.kube.objects import Key, Obj, key_of
 from core.teaching.material.proposals.goal_fields import Goal
 from core.teaching.material.proposals.recorded_step import RecordedStep
 
 Rule = dict[str, Any]
 
-REWRITE = "nginx.ingress.kubernetes.io/rewrite-target"
 RULES_MAX = 12  # each costs a comparison
 
 
@@ -59,7 +58,7 @@ def _rule(host: str, path: str, service: Key, *, is_exact: bool, rewrites: bool)
 
 
 def _of_ingress(ingress: Obj) -> Iterator[Rule]:
-    rewrites = REWRITE in ingress["metadata"].get("annotations", {})
+    rewrites = REWRITE_TARGET in ingress["metadata"].get("annotations", {})
     for rule in ingress["spec"].get("rules") or ():
         for path in (rule.get("http") or {}).get("paths") or ():
             service = Key(key_of(ingress).namespace, path["backend"].get("service", {}).get("name", ""))

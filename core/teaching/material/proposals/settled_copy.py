@@ -31,6 +31,7 @@ from core.teaching.expressions.cel_context import CelContext, Mark, mark
 from core.teaching.expressions.compiling import BadExpression
 from core.teaching.goals.command_tester import CommandTester
 from core.teaching.goals.home_files import checked_files
+from core.teaching.history_scripts.user_objects import HELM_RELEASE
 from core.teaching.material.proposals.goal_fields import Goal
 from core.teaching.material.proposals.journal_goals import EVENT_KINDS
 from core.teaching.material.proposals.recorded_step import Change, RecordedStep
@@ -41,7 +42,6 @@ from core.teaching.scripts.virtual_cluster import VirtualCluster
 LASTS = 60  # seconds for which a goal must stay true
 JOB_SECONDS, JOB_POLL = 300, 10  # to wait for the author's Jobs
 REDIRECTION = re.compile(r"(?<![\d<>&])>>? *(?:~/)?([\w][\w./-]*)")
-HELM_RELEASE = "helm.sh/release.v1"
 
 
 @dataclass(frozen=True, slots=True)
