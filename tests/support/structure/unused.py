@@ -44,6 +44,8 @@ ENTRIES = {
     "core/teaching/campus/tasks.py",  # Celery discovers it
     "core/teaching/campus/templatetags.py",  # named in the settings
     "core/teaching/urls.py",
+    "core/teaching/material/urls.py",
+    "core/teaching/material/editor/urls.py",
     "core/web/reports/urls.py",
     "core/web/reports/work.py",  # named in the table of job kinds
     "core/teaching/history_scripts/demo_job.py",

@@ -4,9 +4,15 @@ from html.parser import HTMLParser
 
 from django.urls import reverse
 
+from core.models import Cluster
+from core.simulator.engine.clock import ManualClock
 from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.material import drafts
 from core.teaching.material.folders.on_disk import written
+from tests.support.teaching.labs.saving_demos import wait
+from tests.support.terminal.workstation.learner import learner_at
+from tests.support.wall_clock import stop_wall_clock
+from tests.support.world import World
 
 
 class Controls(HTMLParser):
@@ -54,6 +60,20 @@ class Author:
     def does(self, action, part, value="", **more):
         data = {"part": part, "value": value, **more}
         return self.client.post(reverse("material-do", args=[self.draft.pk, action]), data).json()
+
+    def records(self, part, *lines, purpose=""):
+        stop_wall_clock()
+        assert "refusal" not in self.does("record", part, purpose)
+        cluster = Cluster.objects.get(draft=self.draft)
+        world = World.__new__(World)
+        world._live_in(cluster, ManualClock(cluster.clock_base))
+        with learner_at(world) as shell:
+            for line in lines:
+                wait(world, 5)
+                result = shell.run(line)
+                assert result.status == 0, result.out
+        wait(world, 30)
+        assert self.does("stop", part) == {"part": part, "notice": ""}
 
     def lab(self):
         with written("quiz", self.folder.files) as path:

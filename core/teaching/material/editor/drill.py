@@ -27,7 +27,7 @@ from core.teaching.material.editor.drill_completion import (
     with_address,
 )
 from core.teaching.material.editor.drill_fields import CLUE, clues_of, drill_field, lines_of
-from core.teaching.material.editor.edit import Edit, EditRefused
+from core.teaching.material.editor.edit import Edit, EditRefused, OutdatedPage
 from core.teaching.material.editor.editor import Action, Editor
 from core.teaching.material.editor.fields import TextField, list_in
 from core.teaching.material.editor.outline import Entry
@@ -107,7 +107,7 @@ class DrillEditor(Editor):
     def record(self, edit: Edit) -> None:
         """Record the fault or a repair."""
         if edit.key not in (SETUP, REPAIR) or drill_of(edit.folder).has_several_causes:
-            raise EditRefused(tr("Reload the page, and try again."))
+            raise OutdatedPage
         super().record(edit)
 
     def keep_recording(self, edit: Edit, recorded: Recording) -> None:
@@ -216,13 +216,13 @@ def _without_clues(action: Action, edit: Edit) -> None:
 
 def _choose_on_card(name: str, choices: dict[str, Any], edit: Edit) -> None:
     if edit.value not in choices:
-        raise EditRefused(tr("Reload the page, and try again."))
+        raise OutdatedPage
     edit.change(lambda folder: folder.with_card_field(name, edit.value))
 
 
 def _choose_object(edit: Edit) -> None:
     if edit.part.kind != CAUSE or edit.value not in edit.state(STATE).get("suspects", ()):
-        raise EditRefused(tr("Reload the page, and try again."))
+        raise OutdatedPage
     edit.change(lambda folder: folder.with_field(edit.key, "object", edit.value))
 
 
@@ -231,7 +231,7 @@ def _address(edit: Edit) -> tuple[Address, bool]:
     for address in addresses_of(edit):
         if address.url == edit.value:
             return address, edit.request.POST.get("checked") == "true"
-    raise EditRefused(tr("Reload the page, and try again."))
+    raise OutdatedPage
 
 
 def _toggle_address(edit: Edit) -> None:
@@ -257,5 +257,5 @@ def _delete_clue(edit: Edit) -> None:
         return folder.with_field(edit.key, "path", clues)
 
     if edit.part.kind != DEBRIEF:
-        raise EditRefused(tr("Reload the page, and try again."))
+        raise OutdatedPage
     change_drill(edit, delete, undo=noted("You deleted a command."))

@@ -19,6 +19,13 @@ class EditRefused(CannotEdit):
     """The editor has changed nothing. The message is for the author."""
 
 
+class OutdatedPage(EditRefused):
+    """The request names something that the page no longer offers."""
+
+    def __init__(self) -> None:
+        super().__init__(tr("Reload the page, and try again."))
+
+
 class Edit:
     """`key` names the open part. An action assigns it to open another one, and `notice` to tell the author something."""
 

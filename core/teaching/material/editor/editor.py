@@ -8,7 +8,7 @@ from core.lib.language import noted, tr
 from core.teaching.material import working_cluster
 from core.teaching.material.editor import fields, goal_forms, goals, positions, recording
 from core.teaching.material.editor.commands import without_command
-from core.teaching.material.editor.edit import Edit, EditRefused, undo
+from core.teaching.material.editor.edit import Edit, OutdatedPage, undo
 from core.teaching.material.editor.fields import TextField
 from core.teaching.material.editor.outline import Entry
 from core.teaching.material.editor.recording import Recording
@@ -116,7 +116,7 @@ class Editor:
     def add(self, edit: Edit) -> None:
         """Add a part after the open one, or else at the end, and open it."""
         if edit.value not in self.new_parts:
-            raise EditRefused(tr("Reload the page, and try again."))
+            raise OutdatedPage
 
         def add_part(folder: ExerciseFolder) -> ExerciseFolder:
             is_part = any(part.key == edit.key for part in folder.parts)

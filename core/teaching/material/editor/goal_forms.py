@@ -6,10 +6,11 @@ from typing import Any, ClassVar
 from django import forms
 from django.http import QueryDict
 
+from core.lib.apimachinery.formats import LABEL_PATTERN
 from core.lib.language import marked, tr
-from core.teaching.material.editor.edit import EditRefused
+from core.teaching.material.editor.edit import EditRefused, OutdatedPage
 
-NAME = r"[a-z0-9]([-a-z0-9.]*[a-z0-9])?"
+NAME = rf"{LABEL_PATTERN}(\.{LABEL_PATTERN})*"
 OBJECT = r"[a-zA-Z][a-zA-Z0-9.]*/[-a-z0-9.:*]+"
 PATH = r"[-\w/]+(\[\d*\])?(\.[-\w/]+(\[\d*\])?){0,15}"
 FREE_KEY = re.compile(r"((?:.*?\.)?(?:labels|matchLabels|annotations|nodeSelector|data))\.(.+)")
@@ -150,7 +151,7 @@ def goal_from(data: QueryDict) -> Goal:
             for name in form.errors:
                 raise EditRefused(_problem(form.fields[name]))
             return form.goal()
-    raise EditRefused(tr("Reload the page, and try again."))
+    raise OutdatedPage
 
 
 def _problem(field: forms.Field) -> str:

@@ -5,13 +5,14 @@ from typing import Any
 
 from django.http import HttpRequest
 
+from core.lib.kube.names import ALPHABET
 from core.teaching.material.editor.fields import list_in
 from core.teaching.parsing.presentation import LEVELS, address_problem, subject_problem
 from core.web.dashboard.parts.names import parts_problem
 
 VIEW_FIELDS = ("level", "focus", "highlight", "parts", "browse")
 SUBJECTS_MAX = 20
-RANDOM = "[bcdfghjklmnpqrstvwxz2456789]"
+RANDOM = f"[{ALPHABET}]"
 GENERATED_NAME = re.compile(rf"((?:pod|container)/[^/]+/[^/]+?)(?:-{RANDOM}{{6,10}})?-{RANDOM}{{5}}(?=/|$)")
 
 

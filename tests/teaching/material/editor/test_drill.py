@@ -8,7 +8,6 @@ from django.urls import reverse
 
 from core.lib.language import translate_noted
 from core.models import Cluster, ExerciseDraft
-from core.simulator.engine.clock import ManualClock
 from core.teaching.classes.live_drills.board import Status
 from core.teaching.drills.drill_lab import DrillLab
 from core.teaching.drills.reading import DrillFormat
@@ -23,8 +22,6 @@ from tests.support.teaching.drafts import no_uploads  # noqa: F401
 from tests.support.teaching.editor import Author
 from tests.support.teaching.folders import files_in
 from tests.support.teaching.labs.saving_demos import wait
-from tests.support.terminal.workstation.learner import learner_at
-from tests.support.wall_clock import stop_wall_clock
 from tests.support.web.dashboard.hand import kubectl
 from tests.support.world import World
 
@@ -38,20 +35,6 @@ SAMPLE = ("37-service-unreachable", "85-pod-stays-pending", "100-publish-a-web-s
 
 
 class DrillAuthor(Author):
-    def records(self, part, *lines, purpose=""):
-        stop_wall_clock()
-        assert "refusal" not in self.does("record", part, purpose)
-        cluster = Cluster.objects.get(draft=self.draft)
-        world = World.__new__(World)
-        world._live_in(cluster, ManualClock(cluster.clock_base))
-        with learner_at(world) as shell:
-            for line in lines:
-                wait(world, 5)
-                result = shell.run(line)
-                assert result.status == 0, result.out
-        wait(world, 30)
-        assert self.does("stop", part) == {"part": part, "notice": ""}
-
     def completes(self, fault, repair):
         def store(folder):
             return folder.with_script("setup", fault).with_script("repair", repair)

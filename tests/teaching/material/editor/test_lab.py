@@ -133,6 +133,18 @@ def test_a_recording_starts_at_its_step_and_keeps_the_cluster_there(author):
     assert author.folder.files == LAB
 
 
+def test_recording_again_replaces_the_proposed_goals_and_keeps_the_added_ones(author):
+    key = author.does("add", "two", "act")["part"]
+    author.records(key, "kubectl create configmap three --from-literal=size=3")
+    author.does("add-goal", key, "field", exists="configmap/three", path="data.color", expected="red")
+    author.records(key, "kubectl create configmap three --from-literal=size=4 --from-literal=color=red")
+    added, proposed = author.folder.part(key).fields["wants"]
+    assert added["has"] == {"data": {"color": "red"}}
+    assert str(proposed["has"]["data"]["size"]) == "4"
+    assert "size=3" not in author.folder.part(key).script
+    assert 'data-needs-opening="false"' in author.sees(author.does("add", key, "explain")["part"]).html
+
+
 def test_the_draft_of_another_instructor_is_not_found(client):
     draft = lab_draft(User.objects.create_user("another"))
     client.force_login(User.objects.create_superuser("instructor"))
