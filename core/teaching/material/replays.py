@@ -30,11 +30,15 @@ from core.teaching.scripts.virtual_cluster import ScriptFailed, VirtualCluster
 
 
 class Reached(NamedTuple):
-    """The cluster and the home directory at the start of a part, and the records of a lab's earlier steps."""
+    """The cluster and the home directory at the start of a part.
+
+    For a lab, `records` has those of the earlier steps, and `first` is the cluster before the first step.
+    """
 
     checkpoint: Checkpoint
     files: Tree
     records: dict[str, Record]
+    first: Checkpoint | None = None
 
 
 class Stopped(NamedTuple):
@@ -61,7 +65,7 @@ def _play_steps(cluster: VirtualCluster, lab: Lab, parts: Sequence[Part], runs_l
     steps: list[Step] = []
     files: Tree = {}
     records: dict[str, Record] = {}
-    place = 0
+    first, place = _state_of(cluster), 0
     try:
         for place, part in enumerate(parts[: len(lab.steps)]):
             steps.append(_with_setup(lab.steps[place], part))
@@ -78,8 +82,12 @@ def _play_steps(cluster: VirtualCluster, lab: Lab, parts: Sequence[Part], runs_l
             play_setup(cluster, setup, is_first=not earlier)
     except (BadLab, ScriptFailed) as error:
         return Stopped(place, str(error))
+    return Reached(_state_of(cluster), files, records, first)
+
+
+def _state_of(cluster: VirtualCluster) -> Checkpoint:
     cluster.save()
-    return Reached(take(cluster.cluster, now=cluster.now()), files, records)
+    return take(cluster.cluster, now=cluster.now())
 
 
 def play_drill(folder: Path, start: float) -> Reached | Stopped:
@@ -125,8 +133,7 @@ def _is_in_manifest(folder: Path, problem: BadLab) -> bool:
 def _new_cluster(lab: Lab, original: Cluster, start: float) -> VirtualCluster:
     """The cluster has the ID and the name of the original, because its tokens and kubeconfigs must be valid there."""
     with VirtualCluster.create(lab.beginning, SEED, start) as created:
-        created.save()
-        first = take(created.cluster, now=created.now())
+        first = _state_of(created)
     return VirtualCluster(put(first, original.name, pk=original.pk), first.time)
 
 

@@ -85,7 +85,7 @@ def _start_lab_at(request: HttpRequest, draft: ExerciseDraft, key: str, edition:
         reached = working_cluster.replay(request, draft, key, cluster, runs_setup=False)
         with turn(), transaction.atomic():
             working_cluster.supply_files(draft, cluster, reached.files)
-            working_cluster.restart_from(cluster, reached)
+            working_cluster.restart_from(cluster, reached.checkpoint, reached.first)  # *Do it for me* needs `first`
             run = _create_run(cluster, lab, edition, reached)
     except NotOpened:
         delete_clusters([cluster.pk])

@@ -16,6 +16,7 @@ from core.simulator.engine.clock import wall_time
 from core.simulator.engine.creation.beginning import Beginning
 from core.simulator.engine.history import checkpoints, forks
 from core.simulator.engine.lifecycle import suspension
+from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.jobs.client import JobClient
 from core.teaching.drills.jobs import LEAD
 from core.teaching.material import drafts, replays
@@ -159,12 +160,12 @@ def supply_files(draft: ExerciseDraft, cluster: Cluster, files: Tree) -> list[st
 def _replace(cluster: Cluster, reached: Reached) -> None:
     """*Reset* then returns to the replay's state. A checkpoint keeps the state that it has replaced."""
     own = checkpoints.present(cluster)
-    restart_from(cluster, reached)
+    restart_from(cluster, reached.checkpoint)
     checkpoints.keep(cluster, SavedCheckpoint.Why.ASKED, OWN_STATE, found=own)
 
 
-def restart_from(cluster: Cluster, reached: Reached) -> None:
-    """Make a replay's state the first checkpoint of a cluster. Only the author's own checkpoints stay."""
+def restart_from(cluster: Cluster, state: Checkpoint, first: Checkpoint | None = None) -> None:
+    """Give a cluster a state, and make that or `first` its first checkpoint. Only the author's own checkpoints stay."""
     cluster.checkpoints.filter(~Q(why=SavedCheckpoint.Why.ASKED) | Q(about=OWN_STATE)).delete()
-    forks.reset(cluster, reached.checkpoint)
-    checkpoints.keep(cluster, SavedCheckpoint.Why.BEGUN)
+    forks.reset(cluster, state)
+    checkpoints.keep(cluster, SavedCheckpoint.Why.BEGUN, found=first)

@@ -4,6 +4,7 @@ import pytest
 
 from core.models import ArchivedRun, Cluster, DemoRun, ExerciseDraft, LabRun
 from core.simulator.engine.creation import clusters
+from core.simulator.engine.history import forks
 from core.teaching.exercise_format.loading.registry import lab_catalog
 from core.teaching.labs.views import session_of
 from core.teaching.material import drafts, working_cluster
@@ -26,6 +27,8 @@ def test_a_lab_starts_at_any_step_and_leaves_no_trace(client):
     assert session.judge().standing == "open"
     session.go_to(0)
     assert session.judge().standing == "passed"
+    forks.go_back(run.cluster)
+    assert configmaps(run.cluster) == {"start"}
     assert draft.name not in lab_catalog().labs
     assert run.cluster.name not in client.get("/").text
     client.post(f"/material/{draft.pk}/delete")
