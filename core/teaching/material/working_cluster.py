@@ -22,6 +22,7 @@ from core.teaching.drills.jobs import LEAD
 from core.teaching.material import drafts, replays
 from core.teaching.material.draft_clusters import delete_clusters, delete_idle_clusters
 from core.teaching.material.folders.demo import DemoFolder
+from core.teaching.material.folders.drill import DrillFolder
 from core.teaching.material.folders.folder import CannotEdit, ExerciseFolder
 from core.teaching.material.folders.on_disk import written
 from core.teaching.material.replays import Reached, Stopped
@@ -103,7 +104,7 @@ def replay(
     """Return a state for `cluster` at the start of a part. `runs_setup` is about that part. Raises NotOpened."""
     folder = drafts.folder_of(draft)
     start = wall_time() // 60 * 60 - LEAD
-    if draft.kind == ExerciseDraft.Kind.DRILL:
+    if isinstance(folder, DrillFolder):
         files = folder.files if key == BROKEN else folder.without_fault().files
         with written(draft.name, files) as path:
             return _call(request, folder, replays.play_drill, path, start)

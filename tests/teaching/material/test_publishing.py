@@ -13,6 +13,7 @@ from core.teaching.demos.script_registry import script_named
 from core.teaching.exercise_format.loading.registry import lab_named, uploads_folder
 from core.teaching.material import drafts
 from core.teaching.material.listing import groups_of
+from tests.support.soak import in_soak
 from tests.support.teaching.classroom.staff import login
 from tests.support.teaching.drafts import DEMO, LAB, lab_draft, no_uploads  # noqa: F401
 from tests.support.world import World
@@ -128,7 +129,7 @@ def test_a_copy_of_a_built_in_exercise_has_a_free_name(client, field, name, kind
     assert len(draft.files["de.po"]) < 30_000
 
 
-@pytest.mark.parametrize("kind", ["lab", "drill", "demo"])
+@pytest.mark.parametrize("kind", ["lab", in_soak("drill"), in_soak("demo")])
 def test_a_new_draft_has_the_objects_of_a_cluster(client, kind):
     world = World("shop", workers=1)
     world.create(

@@ -77,7 +77,8 @@ def _open_class(request: HtmxHttpRequest) -> HttpResponse:
     key = repr(fields) if fields["request_key"] else ""
     course = courses.create(fields["name"], fields["time_zone"], user, request_key=key)
     if activity:
-        assignments.add(course, *activity, assignments.Schedule())
+        kind, name = activity
+        assignments.add(course, kind, name, assignments.Schedule())
     elif lab:
         roster.open_class(lab, course=course)
     return redirect("class" if activity or lab else "assignments", course.code)
