@@ -57,6 +57,7 @@ others:
      "/api/clusters", "/api/clusters/{name}", "/api/clusters/{name}/status", "/api/clusters/{name}/faults",
      "/api/clusters/{name}/faults/{seq}", "/api/clusters/{name}/predictions", "/api/clusters/{name}/programmes",
      "/api/clusters/{name}/admission", "/api/clusters/{name}/why/{subject}", "/api/clusters/{name}/follow/{revision}",
+     material-edit, material-parts,
      lab, lab-step, lab-commands, lab-picture, post-mortem, game-day-runs, showing, me, home, assumptions,
      status, why, cluster list, lab grade, lab compare]
   an action, which returns at most a message:
@@ -67,6 +68,7 @@ others:
      resilience-start, resilience-cancel, resilience-delete, report-start, report-cancel, report-delete,
      resilience-open, report-open, resilience-drill, report-drill, do-users,
      material-new, material-copy, material-edit-upload, material-publish, material-try, material-delete,
+     material-do, material-save,
      begin-lab, lab-draft, do-lab, link-exercise, link-manifests, link-cluster, begin-drill, exam-task, exam-flag,
      end-exam, begin-exam, do-challenge, begin-script, do-showing, do-poll, change-teams, do-live-drill, ask-to-project,
      stop-projecting, live-debrief-step, add-live-fault, do-class, allow-changes, allow-team-changes, next-assignment,
