@@ -122,7 +122,7 @@ def _keep_view(edit: Edit) -> None:
 
 def _source_of(edit: Edit) -> Cluster | None:
     """Return the cluster that the draft was started from, while it exists and the author may copy it."""
-    cluster = Cluster.objects.filter(pk=edit.state("source").get("cluster")).first()
+    cluster = Cluster.objects.filter(pk=edit.state("source").get("cluster", 0)).first()
     return cluster if cluster and Permission.KEEP in visitor_of(edit.request).rights(cluster.name) else None
 
 

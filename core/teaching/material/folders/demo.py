@@ -110,8 +110,7 @@ class DemoFolder(ExerciseFolder):
     def with_new_part(self, part_kind: str, after: str | None = None) -> tuple[Self, str]:
         """Add an empty scene after the scene `after`, or at the end."""
         self._check_header()
-        if part_kind != SCENE:
-            raise CannotEdit(tr("You cannot add this kind of step."))
+        assert part_kind == SCENE, "a demo has no other parts"
         if len(self._scenes) >= SCENES_MAX:
             raise CannotEdit(tr("A demo can have at most {count} scenes.", count=SCENES_MAX))
         index = len(self._scenes) if after is None else self.index_of(after) + 1
