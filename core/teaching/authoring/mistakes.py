@@ -32,7 +32,6 @@ MESSAGES = {
         "This task undoes the step {name}, so it must come after that step."
     ),
     r"the picture (?P<name>'.*') .*": phrase("The picture {name} is missing, or cannot be shown."),
-    r"a lab can have at most (?P<count>\d+) steps": phrase("A lab can have at most {count} steps."),
     rf"{re.escape(NO_COMMAND)}|a command must start with .*": phrase(
         "Start each command with `>` and a space, as in `> kubectl get pods`."
     ),
@@ -40,8 +39,8 @@ MESSAGES = {
     r"the API server rejects this object: (?P<reason>.*)": phrase(
         "The API server rejects an object with which the cluster starts: {reason}"
     ),
-    r"a scene must end with a caption": phrase("Enter a caption."),
-    r"a demo script needs at least one scene": phrase("Add a scene."),
+    r".* must end with a caption": phrase("Enter a caption."),
+    r".* needs at least one scene": phrase("Add a scene."),
     re.escape(NO_STEP): phrase("Add a step."),
 }
 """The mistakes that you can make in the editor's fields. Only a change of the files causes any other."""
