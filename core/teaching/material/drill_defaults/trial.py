@@ -70,7 +70,8 @@ def observe(beginning: Beginning, scripts: Scripts, seed: int, pages: Sequence[P
         found.unready = [reference(each) for each in unready]
         _add_cause(found, broken, repaired, _healthy(beginning, scripts, seed))
         _add_addresses(found, broken, repaired, pages)
-        found.symptom = find_symptom(broken, repaired, found.failing, unready)
+        stopped = [each for each in beginning.objects if _is_scaled_to_zero(broken, each)]
+        found.symptom = find_symptom(broken, repaired, found.failing, [*unready, *stopped])
     for script in scripts.repairs[1:]:
         with opened.restore() as cluster:
             cluster.play(script)
@@ -99,6 +100,11 @@ def _is_ready(cluster: VirtualCluster, original: Obj) -> bool:
     return current is not None and is_rolled_out(current, cluster.all("pods", key_of(current).namespace))
 
 
+def _is_scaled_to_zero(cluster: VirtualCluster, original: Obj) -> bool:
+    current = cluster.find(original) if original["kind"] in WORKLOADS else None
+    return current is not None and current["spec"].get("replicas") == 0
+
+
 def _unready(cluster: VirtualCluster, originals: Sequence[Obj]) -> list[Obj]:
     return [each for each in originals if each["kind"] in WORKLOADS and not _is_ready(cluster, each)]
 
@@ -123,7 +129,7 @@ def _add_addresses(
     view = repaired.look()
     entered = {page.url: address_of(page, view) for page in pages}
     likely = list(dict.fromkeys(address_of(page, view) for page in likely_pages(view)))
-    candidates = dict.fromkeys([*entered.values(), *likely[:OFFERED_MAX]])
+    candidates = dict.fromkeys([*likely[:OFFERED_MAX], *entered.values()])
     found.addresses = _answering(repaired, [each for each in candidates if each])
     found.entered = {url: each for url, each in entered.items() if each and each in found.addresses}
     answering = _answering(broken, found.addresses)

@@ -66,6 +66,17 @@ class DrillEditor(Editor):
         """Name each part by its kind."""
         return [Entry(part.key, _title(edit, part), number) for number, part in enumerate(edit.folder.parts, 1)]
 
+    def shows_proof(self, edit: Edit, key: str) -> bool:
+        """Until a new drill has its defaults, the proof would only list what the editor is going to fill in."""
+        is_new = any(part.kind == CAUSE and not part.fields.get("cause") for part in edit.folder.parts)
+        is_waiting = is_new and not drill_of(edit.folder).repairs
+        is_earlier = edit.draft.proof.get("version", 0) < edit.state(STATE).get("first_version", 0)
+        return key == SETUP or not (is_waiting or is_earlier)
+
+    def view(self, edit: Edit) -> dict[str, Any]:
+        """Open on the application, and then leave the view to the author."""
+        return {"level": "application"} if edit.key in (CARD_KEY, SETUP) else {}
+
     def field(self, name: str) -> TextField | None:
         """A drill's steps have no title."""
         return None if name == "title" else drill_field(name) or super().field(name)
@@ -96,7 +107,7 @@ class DrillEditor(Editor):
         return context | CONTEXTS.get(part.kind, lambda edit: {})(edit)
 
     def position(self, edit: Edit) -> str:
-        """The fault starts from the healthy cluster, and the ticket and the repair from the broken one."""
+        """The fault starts from the healthy cluster, and the repair from the broken one."""
         return _position(drill_of(edit.folder), edit.key)
 
     def open_cluster(self, edit: Edit) -> None:
@@ -120,8 +131,6 @@ class DrillEditor(Editor):
         else:
             undo = noted("You replaced the recording.") if edit.part.script.strip() else ""
             change_drill(edit, lambda folder: folder.with_script(edit.key, script), undo=undo)
-        if edit.key == SETUP:
-            edit.set_state(position={"at": _position(drill_of(edit.folder), TICKET), "cluster": edit.draft.cluster_id})
         if not can_complete(drill_of(edit.folder)):
             return
         try:
@@ -151,7 +160,7 @@ def _title(edit: Edit, part: Part) -> str:
 
 
 def _position(folder: DrillFolder, key: str) -> str:
-    scripts = {SETUP: "", TICKET: folder.setup.fault, REPAIR: folder.setup.fault}
+    scripts = {SETUP: "", REPAIR: folder.setup.fault}
     return sha256(f"{folder.setup.start}{scripts[key]}".encode()).hexdigest() if key in scripts else ""
 
 

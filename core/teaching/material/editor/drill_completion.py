@@ -1,7 +1,7 @@
 """Runs the trial of a drill, and stores its defaults.
 
 The editor's state keeps what the forms offer (`addresses` and `suspects`), the URLs that the author has `entered`, and the
-last `defaults`, by which it tells them from the author's own text.
+last `defaults`, by which it tells them from the author's own text. `first_version` is that of the draft with its first defaults.
 """
 
 from collections.abc import Callable, Sequence
@@ -95,7 +95,8 @@ def complete(edit: Edit, proposed: Sequence[dict[str, Any]] | None = None, page:
         return folder
 
     change_drill(edit, store)
-    edit.set_state(**{STATE: new | {"entered": urls, "proposed": proposed}})
+    first = state.get("first_version", edit.draft.version)
+    edit.set_state(**{STATE: new | {"entered": urls, "proposed": proposed, "first_version": first}})
 
 
 def with_address(folder: DrillFolder, address: Address, *, is_tested: bool) -> DrillFolder:

@@ -38,6 +38,10 @@ class Editor:
         parts = enumerate(edit.folder.parts, 1)
         return [Entry(part.key, str(part.fields.get("title") or ""), number) for number, part in parts]
 
+    def shows_proof(self, edit: Edit, key: str) -> bool:
+        """Whether the list shows the proof of an entry."""
+        return True
+
     def context(self, edit: Edit) -> dict[str, Any]:
         """Return what the template of the open part or of the card needs."""
         return {}

@@ -105,7 +105,8 @@ def _list_context(edit: Edit, editor: Editor) -> dict[str, Any]:
         edit.key = CARD_KEY
     proof = proof_of(edit.draft)
     for entry in entries:
-        if found := proof.parts.get(entry.key):
+        found = proof.parts.get(entry.key)
+        if found and editor.shows_proof(edit, entry.key):
             entry.state, entry.problems = found.state, found.problems
     following = keys if edit.key == CARD_KEY else keys[keys.index(edit.key) + 1 :]
     running = recording.current(edit)

@@ -114,6 +114,8 @@ def test_a_wrong_port_behind_one_route_becomes_a_live_drill_with_a_board(client)
 @pytest.mark.soak
 def test_the_author_adds_an_address_and_keeps_their_own_text(client):
     author = quiz_author(client)
+    assert author.proof()["cause"][0] == "failed"
+    assert "Failed" not in author.sees("").html
     assert author.does("add-address", "repair", address="front")["refusal"] == "Record a repair first."
     author.completes("> kubectl set selector service api app=old", "> kubectl set selector service api app=api")
     author.saves("cause", "cause", "My cause.", author.folder.part("cause").fields["cause"])
@@ -140,7 +142,13 @@ def test_the_author_adds_an_address_and_keeps_their_own_text(client):
             "wrong image",
             ("containers deployment/front",),
         ),
-        ("kubectl delete service api", "kubectl expose deployment api", "deployment/api -n default", "missing", ()),
+        (
+            "kubectl delete service api",
+            f"kubectl expose deployment api\n> {RESTART}",
+            "deployment/api -n default",
+            "missing",
+            (),
+        ),
         ("kill node/worker-1\n> run 60s", "restart node/worker-1", "node/worker-1", "unavailable", ()),
         (
             "kubectl scale statefulset db --replicas=0",
@@ -216,7 +224,7 @@ def test_saving_every_untouched_field_changes_no_byte(client, name):
 
 
 def test_the_card_the_diagnosis_and_the_path_are_editable(client):
-    author = quiz_author(client)
+    author = quiz_author(client, "api.yaml")
     author.does("choose-difficulty", "", "hard")
     author.does("choose-domain", "", "networking")
     assert "refusal" in author.does("choose-domain", "", "other")
