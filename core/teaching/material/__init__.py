@@ -10,6 +10,7 @@ A draft is one database row with the exercise's ordinary files. docs/internals/d
     working_cluster.py       the cluster in which the author records; `replays.py` has its jobs
     proposals/               the goals for a recorded step
     drill_defaults/          the symptom, the goals and the diagnosis for a recorded fault and repair
+    general_causes.py        the sentences of a diagnosis, by the fields that a fault has changed
     findings.py              a drill from a report's finding, with `finding_drill.py` and `finding_scripts.py`
     drafts.py                storing a draft
     proofs.py                proving it after each edit, with `proof_records.py` and `proof_digests.py`

@@ -2,7 +2,6 @@
 
     addresses    the addresses that a drill can test, with their goals and their users
     symptoms     the command that shows the problem, and the one that shows its cause
-    causes       general sentences for the diagnosis, selected by the fields that the fault has changed
     trial        the job, which compares the healthy, the broken and the repaired cluster
     fields       writes the result into the folder, and keeps what the author has written
     variables    keeps the copy of a drill with variants valid for every seed

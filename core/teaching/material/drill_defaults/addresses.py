@@ -49,7 +49,7 @@ class Address:
         return command if self.resolve else f"{CLIENT} {command}"
 
     @property
-    def condition(self) -> dict[str, str]:
+    def condition(self) -> dict[str, Any]:
         """The field of the goal that tests it."""
         return {"run": self.curl("-fsS")} if self.resolve else {"request": self.url}
 

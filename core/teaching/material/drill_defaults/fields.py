@@ -9,7 +9,7 @@ from typing import Any
 
 from core.lib.kube.users import USERS
 from core.lib.language import tr
-from core.teaching.material.drill_defaults import causes
+from core.teaching.material import general_causes
 from core.teaching.material.drill_defaults.addresses import Address
 from core.teaching.material.drill_defaults.trial import Observations
 from core.teaching.material.folders.drill import (
@@ -38,7 +38,7 @@ def defaults_of(found: Observations, proposed: Sequence[dict[str, Any]] = ()) ->
         f"{REPAIR}.allow": list(dict.fromkeys(found.allow)) or None,
         f"{CAUSE}.object": found.faulty,
         f"{CAUSE}.cause": cause,
-        f"{CAUSE}.others": sentences_of(causes.wrong_causes(found.causes)),
+        f"{CAUSE}.others": sentences_of(general_causes.wrong_causes(found.causes)),
         f"{DEBRIEF}.path": _path(found, cause),
         f"{DEBRIEF}.prevention": tr(found.causes[0].prevention),
         f"{DEBRIEF}.{TEXT}": tr("{cause} The fault was in {name}.", cause=cause, name=f"`{found.faulty}`"),

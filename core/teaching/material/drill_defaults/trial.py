@@ -15,10 +15,10 @@ from core.teaching.drills.workarounds import find_workarounds
 from core.teaching.exercise_format.clauses import CommandGoal
 from core.teaching.exercise_format.model.lab import Beginning
 from core.teaching.goals.command_tester import CommandTester
-from core.teaching.material.drill_defaults import causes
+from core.teaching.material import general_causes
 from core.teaching.material.drill_defaults.addresses import OFFERED_MAX, Address, address_of, likely_pages
-from core.teaching.material.drill_defaults.causes import GeneralCause
 from core.teaching.material.drill_defaults.symptoms import Output, find_evidence, find_symptom
+from core.teaching.material.general_causes import GeneralCause
 from core.teaching.scripts.virtual_cluster import START, VirtualCluster
 
 SETTLE = read_script(SCRIPTS, "> settle\n")
@@ -158,14 +158,14 @@ def _add_cause(
     stopped = _stopped_components(broken, repaired)
     selectable = [name for name in (*stopped, *changes) if name in found.suspects]
     found.faulty = next(iter(selectable), "")
-    likeliest = causes.matching_causes(changes.get(found.faulty, ()))
+    likeliest = general_causes.matching_causes(changes.get(found.faulty, ()))
     if found.faulty in stopped:
-        likeliest = [causes.UNAVAILABLE]
+        likeliest = [general_causes.UNAVAILABLE]
     elif changes and not found.faulty:
-        likeliest = [causes.MISSING]
+        likeliest = [general_causes.MISSING]
         found.faulty = _nearest(next(iter(changes)), found.suspects)
-    possible = causes.matching_causes([path for paths in changes.values() for path in paths])
-    found.causes = [*(likeliest or [causes.OTHER]), *possible]
+    possible = general_causes.matching_causes([path for paths in changes.values() for path in paths])
+    found.causes = [*(likeliest or [general_causes.OTHER]), *possible]
     if found.faulty and found.faulty not in stopped:
         found.evidence = find_evidence(broken, repaired, found.faulty)
 

@@ -104,7 +104,7 @@ class DrillEditor(Editor):
             return {"domains": domains, "difficulties": {key: each.translated() for key, each in DIFFICULTIES.items()}}
         part = edit.part
         context = {"part": part, "preview": html(part.text), "can_complete": can_complete(drill_of(edit.folder))}
-        return context | CONTEXTS.get(part.kind, lambda edit: {})(edit)
+        return context | CONTEXTS[part.kind](edit) if part.kind in CONTEXTS else context
 
     def position(self, edit: Edit) -> str:
         """The fault starts from the healthy cluster, and the repair from the broken one."""

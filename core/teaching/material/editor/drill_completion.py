@@ -1,7 +1,8 @@
 """Runs the trial of a drill, and stores its defaults.
 
 The editor's state keeps what the forms offer (`addresses` and `suspects`), the URLs that the author has `entered`, and the
-last `defaults`, by which it tells them from the author's own text. `first_version` is that of the draft with its first defaults.
+last `defaults`, by which it tells them from the author's own text.
+`first_version` is the draft's version with its first defaults.
 """
 
 from collections.abc import Callable, Sequence

@@ -15,7 +15,7 @@ from core.teaching.drills.script import SCRIPTS
 from core.teaching.drills.steps import Cause, Debrief, Repair, Ticket
 from core.teaching.exercise_format.loading.loader import CARD, LESSON
 from core.teaching.history_scripts.capture import Capture
-from core.teaching.material.drill_defaults import causes
+from core.teaching.material import general_causes
 from core.teaching.material.folders import drill_scripts
 from core.teaching.material.folders.drill_scripts import Section, Setup, sections_of
 from core.teaching.material.folders.folder import CannotEdit, Files, Part
@@ -212,10 +212,10 @@ class DrillFolder(LessonFolder):
 
 def first_wrong_causes() -> list[str]:
     """Return the wrong causes of a drill whose fault is not known yet."""
-    return sentences_of(causes.wrong_causes(()))
+    return sentences_of(general_causes.wrong_causes(()))
 
 
-def sentences_of(general: Iterable[causes.GeneralCause]) -> list[str]:
+def sentences_of(general: Iterable[general_causes.GeneralCause]) -> list[str]:
     """Return causes in the current language."""
     return [tr(each.sentence) for each in general]
 
