@@ -124,8 +124,9 @@ def _outer_address(proxy: Obj, published: str) -> str:
 
 
 def _with_users(address: Address, obj: Obj, host: str, path: str) -> Address:
-    group = f"{RATE} {host}{path}"
-    if not GROUP.fullmatch(group):
+    """The set-up has the annotation in single quotes, and a semicolon separates its groups."""
+    group = f"{RATE} {host}{path}".replace("'", "%27").replace(";", "%3B")
+    if not GROUP.fullmatch(group) or "'" in annotations_of(obj).get(USERS, ""):
         return address
     namespace, name = key_of(obj)
     declared = users_of(obj)

@@ -88,8 +88,7 @@ def with_users(folder: DrillFolder, address: Address, is_on: bool) -> DrillFolde
 
 
 def _annotation(groups: list[str]) -> str:
-    """A path can have a quote, which means the same when it is encoded."""
-    return f"'{USERS}={'; '.join(groups).replace("'", '%27')}'"
+    return f"'{USERS}={'; '.join(groups)}'"
 
 
 def _added_groups(folder: DrillFolder) -> dict[str, list[str]]:
