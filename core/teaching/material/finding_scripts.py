@@ -86,7 +86,7 @@ def scripts_of(subject: Subject) -> FindingScripts:
     """Return the scripts of the drill."""
     is_crowded = subject.finding.is_worst_placement or subject.finding.weakness == NO_SPREADING.key
     trigger, fix = _trigger(subject, _crowding(subject) if is_crowded else []), list(_fix(subject))
-    failing = _failing(subject.services)
+    failing = _failing(subject)
     fault = [*trigger.inject, f"run {NOTICE_SECONDS}s"] if trigger.is_lasting else trigger.inject
     repair = _script([*trigger.recover, *fix, "settle"]) if fix else ""
     if subject.finding.impact == Impact.BLOCKED:
@@ -118,9 +118,11 @@ def _symptom(commands: list[str], failing: str) -> str:
     return _script([*commands, wait, "echo Requests fail"]) + "Requests fail\n"
 
 
-def _failing(services: list[str]) -> str:
+def _failing(subject: Subject) -> str:
     """Return the expression that is true while requests fail. Users may reach a Service only through another."""
-    own = f"s in {services!r}"
+    if subject.fault == "crash":  # every design loses some requests, and a container restarts within seconds
+        return f"{_pods(subject.workload)}.size() < 2"
+    own = f"s in {subject.services!r}"
     return f"traffic.exists(s, traffic[s].failed > 0 && ({own} || !traffic.exists(s, {own})))"
 
 
@@ -143,7 +145,7 @@ def _trigger(subject: Subject, crowding: list[str]) -> Trigger:
             return Trigger([*locate, "drain node/{node}"], [uncordon])
         case "crash":
             pod = f"let pod = {_first_pod(subject.workload)}.metadata.name"
-            return Trigger([pod, f"kill pod/{key_of(subject.workload).namespace}/{{pod}}"], [], DELAY)
+            return Trigger([pod, f"kill pod/{key_of(subject.workload).namespace}/{{pod}}"], [])
         case "rollout":
             return Trigger([f"kubectl rollout restart {argument_of(subject.workload)}"], [])
         case "bad-release":
@@ -152,12 +154,16 @@ def _trigger(subject: Subject, crowding: list[str]) -> Trigger:
 
 
 def _first_pod(workload: Obj) -> str:
-    """Return the expression for one of the running Pods of a workload."""
+    return f"{_pods(workload)}[0]"
+
+
+def _pods(workload: Obj) -> str:
+    """Return the expression for the running Pods of a workload."""
     tests = [f"p.metadata.namespace == {key_of(workload).namespace!r}", "!has(p.metadata.deletionTimestamp)"]
     tests += ["has(p.spec.nodeName)", "has(p.metadata.labels)"]
     for name, value in labels_of(template_of(workload)).items():
         tests.append(f"{name!r} in p.metadata.labels && p.metadata.labels[{name!r}] == {value!r}")
-    return f"objects.pods.filter(p, {' && '.join(tests)})[0]"
+    return f"objects.pods.filter(p, {' && '.join(tests)})"
 
 
 def _crowding(subject: Subject) -> list[str]:

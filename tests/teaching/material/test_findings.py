@@ -32,7 +32,7 @@ def stored_run(report, baseline, owner=None):
 
 
 def drill_about(client, manifest, fault, weakness):
-    *results, report = work.report({"web.yaml": manifest}, Options(nodes=4, zones=2, faults=(fault,)), 1)
+    *results, report = work.report({"web.yaml": manifest}, Options(nodes=3, faults=(fault,)), 1)
     run = stored_run(report, next(each for each in results if isinstance(each, StoredBaseline)))
     index = [each.weakness for each in report.findings].index(weakness)
     response = client.post(reverse("resilience-drill"), {"run": run.number, "finding": index})
