@@ -12,7 +12,6 @@ from core.models import ExerciseDraft
 from core.teaching.history_scripts import jobs
 from core.teaching.history_scripts.starts import Refused, checked
 from core.teaching.material import drafts
-from core.teaching.material.finding_drill import drill_of_finding, start_of_baseline
 from core.teaching.material.folders.folder import CannotEdit
 from core.web.common.access.rights import Permission
 from core.web.common.access.visitor import visitor_of
@@ -25,6 +24,8 @@ from core.web.reports.views import NO_RUN, numbered, scope_of, url_of
 @require_POST
 def make_drill(request: HttpRequest, name: str = "") -> HttpResponse:
     """Create a draft from the `finding` of the `run`. A student can have runs, but cannot write drills."""
+    from core.teaching.material.finding_drill import drill_of_finding, start_of_baseline  # slow to import
+
     visitor = visitor_of(request)
     if Permission.TEACH not in visitor.rights():
         raise PermissionDenied
@@ -33,7 +34,7 @@ def make_drill(request: HttpRequest, name: str = "") -> HttpResponse:
     if run is None or run.baseline is None:
         raise Http404(tr(NO_RUN))
     report = Report.from_json(run.report)
-    findings = {str(index): each for index, each in enumerate(report.findings or ()) if each.experiment}
+    findings = {str(index): each for index, each in enumerate(report.findings or ()) if each.faults}
     finding = findings.get(request.POST.get("finding", ""))
     if finding is None:
         raise Http404(tr(NO_RUN))

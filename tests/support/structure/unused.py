@@ -47,7 +47,6 @@ ENTRIES = {
     "core/teaching/material/urls.py",
     "core/teaching/material/editor/urls.py",
     "core/web/reports/urls.py",
-    "core/web/reports/work.py",  # named in the table of job kinds
     "core/teaching/history_scripts/demo_job.py",
     "cluster_viz/__main__.py",
     "cluster_viz/asgi.py",
