@@ -1,4 +1,4 @@
-"""Adds the drafts of *Your material*."""
+"""Adds the drafts of *Your material*, and what a recording needs to know of a command."""
 
 import django.db.models.deletion
 from django.conf import settings
@@ -6,7 +6,7 @@ from django.db import migrations, models
 
 
 class Migration(migrations.Migration):
-    """Adds one table."""
+    """Adds one table and three columns."""
 
     dependencies = [
         ("core", "0108_report_manifests"),
@@ -14,6 +14,21 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
+        migrations.AddField(
+            model_name="usercommand",
+            name="is_mistake",
+            field=models.BooleanField(default=False, help_text="whether its output reported a typo"),
+        ),
+        migrations.AddField(
+            model_name="usercommand",
+            name="start_revision",
+            field=models.BigIntegerField(blank=True, help_text="the cluster's revision when it started", null=True),
+        ),
+        migrations.AddField(
+            model_name="usercommand",
+            name="end_revision",
+            field=models.BigIntegerField(blank=True, help_text="the cluster's revision when it ended", null=True),
+        ),
         migrations.CreateModel(
             name="ExerciseDraft",
             fields=[

@@ -36,6 +36,9 @@ class UserCommand(models.Model):
     status = models.SmallIntegerField(null=True, blank=True, help_text=STATUS_HELP)
     has_error = models.BooleanField(default=False, help_text="whether it printed an error of kubectl")
     has_input = models.BooleanField(default=False, help_text="whether it read from the keyboard")
+    is_mistake = models.BooleanField(default=False, help_text="whether its output reported a typo")
+    start_revision = models.BigIntegerField(null=True, blank=True, help_text="the cluster's revision when it started")
+    end_revision = models.BigIntegerField(null=True, blank=True, help_text="the cluster's revision when it ended")
     container_lines = JSONField(default=list, blank=True, help_text="the commands typed in a container that it opened")
 
     class Meta:

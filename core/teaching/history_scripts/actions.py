@@ -26,7 +26,6 @@ from core.teaching.history_scripts.typed_commands import EDITOR, OBJECT_EDITOR, 
 from core.teaching.history_scripts.user_objects import UserObjects, is_generated_secret
 from core.teaching.history_scripts.writes import WriteCommands
 from core.teaching.scripts.settling import UNRECORDED
-from core.terminal.workstation import user_log
 
 KINDS = (Intervened.kind, DrainChanged.kind, ClockSet.kind)
 KUBECTL = r"(kubectl|k) (-\S+ (\S+ )??)*"
@@ -93,8 +92,8 @@ def typed_actions(cluster: Cluster, commands: list[Typed], workstation: Workstat
 
 def revisions_of(cluster: Cluster, row: UserCommand) -> tuple[int, int | None]:
     """Return the revisions at which a command started and ended. An earlier release has logged only its time."""
-    details = user_log.details_of(row)
-    return revision_at(cluster, row.time) if details.start is None else details.start, details.end
+    start = revision_at(cluster, row.time) if row.start_revision is None else row.start_revision
+    return start, row.end_revision
 
 
 def _node_edits(cluster: Cluster, typed: Typed, later: list[Typed]) -> list[str]:

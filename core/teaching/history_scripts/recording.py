@@ -138,7 +138,7 @@ def _read(request: HttpRequest, cluster: Cluster, mark: Mark, files: Files | Non
 def _is_mistake(cluster: Cluster, typed: Typed, writes: list[history.Write]) -> bool:
     """Return whether a command has failed through a typo, and has changed nothing."""
     has_failed = typed.last.status or typed.last.has_error
-    if not has_failed or not user_log.details_of(typed.last).is_mistake or typed.first.container_lines:
+    if not has_failed or not typed.last.is_mistake or typed.first.container_lines:
         return False
     start, end = reading.revisions_of(cluster, typed.first)[0], reading.revisions_of(cluster, typed.last)[1]
     has_written = any(start < write.revision <= (end or start) for write in writes)
@@ -158,7 +158,7 @@ def _edited_files(home: int, commands: list[Typed]) -> dict[str, str | None]:
         if typed in editors:
             edited |= user_log.named_files(typed.line, typed.first.directory, directory.files())
         elif not typed.is_interactive:
-            edited = {name: text for name, text in edited.items() if name not in user_log.files_of(typed.first)}
+            edited = {name: text for name, text in edited.items() if name not in typed.first.files}
     return edited
 
 

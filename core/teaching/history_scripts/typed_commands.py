@@ -125,9 +125,8 @@ class Workstation:
             yield Scene(line, omission=tr("it is interactive or does not end"))
         scene = Scene(_without_variables(session or typed.command))
         scene.status, scene.has_error = typed.last.status, typed.last.has_error
-        files = user_log.files_of(row)
-        yield from self.add_files(scene, files, row.directory)
-        if user_log.MORE in files:
+        yield from self.add_files(scene, row.files, row.directory)
+        if user_log.MORE in row.files:
             too_many = tr("it names more than {count} files, and the others are missing", count=user_log.NAMES_MAX)
             yield Scene(typed.command, omission=too_many)
         if not typed.node:

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
 from fnmatch import fnmatchcase
-from typing import Any, NamedTuple
+from typing import Any
 
 import orjson
 from django.db import DatabaseError
@@ -24,29 +24,10 @@ FILES_MAX = 50  # of a command
 NAMES_MAX = 100  # files of a command, including those without their text, and its lines in a container
 CARD = "by-hand"  # in place of a terminal, for an action in a role's card
 MORE = "…"  # the name that stands for the files or lines beyond NAMES_MAX
-DETAILS = "/"  # the key of `UserCommand.files` that has the fields of `Details`; no file has this name
 WORD = re.compile(r"[\w.*~/-]+")
 READS_DIRECTORY = re.compile(r" (?:-R?[fkr]|--filename|--from-file|kustomize|build)\b")
 KUSTOMIZATIONS = ("/kustomization.yaml", "/kustomization.yml", "/Kustomization")
 NOT_STORED = re.compile("[\0\ufffd]|PRIVATE KEY-----")
-
-
-class Details(NamedTuple):
-    """The cluster's revisions when a command started and ended, and whether its output has reported a typo."""
-
-    start: int | None = None
-    end: int | None = None
-    is_mistake: bool = False
-
-
-def details_of(row: UserCommand) -> Details:
-    """Return the details of a command. An earlier release has logged none."""
-    return Details(**row.files.get(DETAILS, {}))
-
-
-def files_of(row: UserCommand) -> dict[str, str | None]:
-    """Return the text of each file that a command names, or None if it is not stored."""
-    return {path: text for path, text in row.files.items() if path != DETAILS}
 
 
 def with_user_entry(line: Line, text: str, directory: str, home: Tree, terminal: str = "") -> Line:
@@ -58,7 +39,8 @@ def with_user_entry(line: Line, text: str, directory: str, home: Tree, terminal:
         "text": text,
         "terminal": terminal,
         "directory": directory,
-        "files": named_files(text, directory, home) | {DETAILS: {"start": cluster.revision}},
+        "files": named_files(text, directory, home),
+        "start_revision": cluster.revision,
     }
     return replace(line, user_entry=orjson.dumps(entry).decode())
 
@@ -68,21 +50,19 @@ def with_result(line: Line, terminal: str, values: dict[str, Any]) -> Line:
     values = {name: _storable(value) if isinstance(value, str) else value for name, value in values.items()}
     if "status" in values:
         with suppress(DatabaseError, Cluster.DoesNotExist):
-            values["end"] = Cluster.read(line.cluster).revision
+            values["end_revision"] = Cluster.read(line.cluster).revision
     return replace(line, user_entry=orjson.dumps({"terminal": terminal, "result": values}).decode())
 
 
 def card_entry(cluster: Cluster, action: str) -> dict[str, Any]:
     """Return the fields of a `UserCommand` for an action that a role's card is about to send."""
-    time = WallClock().now(cluster)
-    files = {DETAILS: {"start": cluster.revision}}
-    return {"time": time, "seq": cluster.journal_seq, "text": action, "terminal": CARD, "files": files}
+    position = {"time": WallClock().now(cluster), "seq": cluster.journal_seq, "start_revision": cluster.revision}
+    return position | {"text": action, "terminal": CARD}
 
 
 def add_card_entry(cluster_id: int, home_id: int, entry: dict[str, Any]) -> None:
     """Add the action of a role's card to the log, after it has succeeded."""
-    entry["files"][DETAILS]["end"] = Cluster.read(cluster_id).revision
-    add(cluster_id, home_id, entry)
+    add(cluster_id, home_id, entry | {"end_revision": Cluster.read(cluster_id).revision})
 
 
 def add(cluster_id: int, home_id: int, entry: dict[str, Any]) -> None:
@@ -116,14 +96,10 @@ def store(lines: list[Line]) -> None:
 def _update(row: UserCommand, entry: dict[str, Any]) -> None:
     if "result" not in entry:
         row.text = f"{row.text}\n{entry['text']}"[:SIZE_MAX]
-        added = {path: text for path, text in entry["files"].items() if path != DETAILS}
-        row.files = _within_limits(files_of(row) | added) | {DETAILS: details_of(row)._asdict()}
+        row.files = _within_limits(row.files | entry["files"])
     elif (text := entry["result"].get("container_line")) is None:
         for name, value in entry["result"].items():
-            if name in Details._fields:
-                row.files.setdefault(DETAILS, {})[name] = value
-            else:
-                setattr(row, name, value)
+            setattr(row, name, value)
     elif len(row.container_lines) < NAMES_MAX and sum(map(len, row.container_lines)) + len(text) < SIZE_MAX:
         row.container_lines.append(text)
     elif MORE not in row.container_lines:

@@ -256,7 +256,7 @@ def test_log_has_the_files_that_a_command_reads(monkeypatch):
         shell.run("seq 50 > b; seq 50 > c")
         for line in ("sh a.sh", "ls *.txt", "ls b \\\nc"):
             shell.run(line)
-    files = [user_log.files_of(row) for row in UserCommand.objects.all()]
+    files = [row.files for row in UserCommand.objects.all()]
     assert [{path: bool(text) for path, text in each.items()} for each in files[-3:]] == [
         {"a.sh": True, "prod/kustomization.yaml": True, "base/a.txt": True, "prod/.env": False},
         {"key.txt": False},
@@ -269,7 +269,7 @@ def test_log_keeps_the_newest_commands(monkeypatch):
     with learner_at(World(members=1, workers=0)) as shell:
         shell.run("echo 1 > a.txt; echo 2 > .b.txt; printf '\\0' > c.txt; echo 3 > d")
         shell.run("ls . *.txt")
-    assert [user_log.files_of(row) for row in UserCommand.objects.all()] == [{}, {"a.txt": "1\n", "c.txt": None}]
+    assert [row.files for row in UserCommand.objects.all()] == [{}, {"a.txt": "1\n", "c.txt": None}]
     assert not StudentCommand.objects.exists()
 
 
