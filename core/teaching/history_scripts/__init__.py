@@ -7,6 +7,7 @@ docs/internals/history-scripts.md gives the reasons. The entry points are `start
     capture, user_objects              the objects of a start, with the fields that their users wrote
     actions, resets                    what a user did, in order, and what a restore has undone
     typed_commands                     a typed command, with its files and its working directory
+    own_writes                         the writes that a typed command has made
     writes, object_commands            a write as a command; also `earlier_writes` and `endpoint_writes`
     faults, node_files                 a fault, or the edit of a node's file, as a command
     generated_names                    the names that differ between clusters; `shell_names` and `demo_names` look them up

@@ -1,7 +1,7 @@
 """Reads what a user has done in a cluster, in order: typed commands, faults, skips of the clock, and other writes.
 
-A typed command repeats the writes between its start and its end. Any other write of a user becomes a command of its
-own, whether it came from the editor pane, a button, `kubectl edit` or a kubectl outside the dashboard.
+A typed command repeats its own writes. Any other write of a user becomes a command of its own, whether it came from the
+editor pane, a button, `kubectl edit` or a kubectl outside the dashboard.
 """
 
 import re
@@ -20,16 +20,15 @@ from core.simulator.engine.lifecycle.servers import server_of
 from core.teaching.history_scripts import node_files, timeline
 from core.teaching.history_scripts.faults import journaled_command
 from core.teaching.history_scripts.history import Write, change_times
+from core.teaching.history_scripts.own_writes import READERS, own_writes
 from core.teaching.history_scripts.scenes import Scene
 from core.teaching.history_scripts.shell_names import LiteralNames
-from core.teaching.history_scripts.typed_commands import EDITOR, OBJECT_EDITOR, Typed, Workstation, container_session
+from core.teaching.history_scripts.typed_commands import EDITOR, OBJECT_EDITOR, Typed, Workstation
 from core.teaching.history_scripts.user_objects import UserObjects, is_generated_secret
 from core.teaching.history_scripts.writes import WriteCommands
 from core.teaching.scripts.settling import UNRECORDED
 
 KINDS = (Intervened.kind, DrainChanged.kind, ClockSet.kind)
-KUBECTL = r"(kubectl|k) (-\S+ (\S+ )??)*"
-READERS = rf"({KUBECTL}(get|describe|top|explain|rollout (status|history)|wait)|sleep|ls|cat|grep|head|tail|wc|echo|jq)"
 ONLY_READS = re.compile(rf"{READERS}\b[^;&|$`]*(\| *{READERS}\b[^;&|$`]*)*")
 IN_BACKGROUND = re.compile(r"(?!.*\b(port-forward|proxy)\b).*[^&]& *", re.DOTALL)
 
@@ -38,23 +37,23 @@ IN_BACKGROUND = re.compile(r"(?!.*\b(port-forward|proxy)\b).*[^&]& *", re.DOTALL
 class Action:
     """A scene that began after the write `revision` and the journal entry `seq`, at the cluster time `time`.
 
-    The scene repeats the writes up to `last_revision`, or of those only the Pods'. A skip lasts until `skip_to`.
+    A `typed` command has run until `last_revision`. A skip lasts until `skip_to`.
     """
 
     revision: float
     seq: float
     time: float
     scene: Scene
+    typed: Typed | None = None
     last_revision: float = 0
-    repeats_only_pods: bool = False
     changes_cluster: bool = True
     skip_to: float = 0
 
-    def repeats(self, write: Write) -> bool:
-        """Return whether the scene makes this write again."""
-        is_during = self.revision < write.revision <= self.last_revision
-        is_possible = write.resource == "pods" or not self.repeats_only_pods
-        return is_during and is_possible and not self.scene.omission
+    def repeated(self, writes: list[Write]) -> list[Write]:
+        """Return the writes that the scene makes again."""
+        if self.typed is None or self.scene.omission:
+            return []
+        return own_writes(self.typed, [each for each in writes if self.revision < each.revision <= self.last_revision])
 
 
 def in_order(actions: Iterable[Action]) -> list[Action]:
@@ -82,12 +81,8 @@ def typed_actions(cluster: Cluster, commands: list[Typed], workstation: Workstat
         if end is None or IN_BACKGROUND.fullmatch(typed.line):
             end = starts[number] if number < len(starts) else inf
         for scene in workstation.scenes(typed):
-            action = Action(start, row.seq, row.time, scene, changes_cluster=bool(UNRECORDED.search(scene.command)))
-            action.last_revision = start if ONLY_READS.fullmatch(typed.line) else end
-            action.repeats_only_pods = bool(container_session(typed))
-            if action.repeats_only_pods and " exec " in typed.line:
-                action.last_revision = start
-            yield action
+            changes_cluster = bool(UNRECORDED.search(scene.command))
+            yield Action(start, row.seq, row.time, scene, typed, end, changes_cluster)
 
 
 def revisions_of(cluster: Cluster, row: UserCommand) -> tuple[int, int | None]:
@@ -123,12 +118,14 @@ def with_writes(
     """Return the actions in order, with one for each write that none of them repeats. `shown` is the filter."""
     (cache := server_of(cluster.pk).cache).catch_up()
     commands = WriteCommands(UserObjects(cache.registry.by_name, writes), LiteralNames(), shown, is_readable=True)
-    added: list[Action] = []
-    for write in _without_drains(writes):
-        owners = [action for action in actions if action.repeats(write)]
-        for action in owners:
+    writes, repeated = list(_without_drains(writes)), set[int]()
+    for action in actions:
+        if own := action.repeated(writes):
             action.changes_cluster = True
-        if not owners and not is_generated_secret(write.obj):
+            repeated.update(write.revision for write in own)
+    added: list[Action] = []
+    for write in writes:
+        if write.revision not in repeated and not is_generated_secret(write.obj):
             lines = commands.commands(write.resource, write.before, write.after)
             added += (Action(write.revision - 0.5, 0, write.time, Scene(line)) for line in lines)
     return in_order([*actions, *added])

@@ -8,14 +8,18 @@ import pytest
 
 from core.journal.events import ClockSet
 from core.lib.kube.pods import is_ready, node_of
+from core.models import UserCommand
 from core.simulator.engine.history import forks
 from core.simulator.engine.injection.node_drain import drain
 from core.simulator.engine.lifecycle.checkpoint import take
 from core.simulator.faults import act
 from core.teaching.history_scripts import timeline
+from core.teaching.history_scripts.history import Write
 from core.teaching.history_scripts.jobs import Refused, secret_filter
+from core.teaching.history_scripts.own_writes import own_writes
 from core.teaching.history_scripts.recording import lines_since, mark_of, recorded_since
 from core.teaching.history_scripts.starts import describe_start
+from core.teaching.history_scripts.typed_commands import Typed
 from tests.support.teaching.labs.saving_demos import enter, wait
 from tests.support.teaching.recordings import played_in_demo, played_in_drill, played_in_lab
 from tests.support.terminal.workstation.learner import learner_at
@@ -245,3 +249,47 @@ def test_work_on_a_node_plays(author_with, tmp_path):
         parts = cluster.look().parts
         assert not parts["scheduler"].runs
         assert not parts["kubelet/worker-1"].runs
+
+
+@pytest.mark.parametrize(
+    ("line", "elsewhere", "recorded"),
+    [
+        ("kubectl scale deploy web --replicas=2", "create namespace clicked", "kubectl apply"),
+        ("kubectl scale deploy web --replicas=2", "scale deploy web --replicas=3", "kubectl scale deployment"),
+        ("kubectl logs deploy/web", "scale deploy web --replicas=3", "kubectl scale deployment"),
+    ],
+)
+def test_a_write_from_elsewhere_during_a_command_is_recorded(author_with, line, elsewhere, recorded):
+    author = author_with("create deployment web --image=nginx:1.27")
+    line += "; echo wait''ing; kubectl wait --for=create configmap/end"
+    with learner_at(author.world) as shell:
+        shell.run(line, until="waiting")
+        kubectl(author.world, elsewhere)
+        kubectl(author.world, "create configmap end")
+        assert shell.wait().status == 0
+    typed, other, *_ = author.lines()
+    assert typed == line
+    assert other.startswith(recorded)
+
+
+@pytest.mark.parametrize(
+    ("line", "files", "own"),
+    [
+        ("kubectl exec -it $POD -- sh -c 'a; b' 2>&1 | grep c", {}, []),
+        ("kubectl create configmap a && kubectl rollout status deploy/b", {}, ["a"]),
+        ("kubectl apply -f app.yaml", {"app.yaml": "metadata: {name: b}"}, ["b"]),
+        ("kubectl apply -f - <<EOF\nmetadata:\n  name: b\nEOF", {}, ["b"]),
+        ("kubectl apply -f - <<EOF\nmetadata:\n  name: b\nEOF\n./more.sh", {}, ["a", "b"]),
+        ("kubectl apply -f /tmp/app.yaml", {}, ["a", "b"]),
+        ("kubectl get cm -o yaml | kubectl replace -f -", {}, ["a", "b"]),
+        ("kubectl label configmaps --all x=y", {}, ["a", "b"]),
+        ('kubectl label configmap "$NAME" x=y', {}, ["a", "b"]),
+        ("kubectl label $(kubectl get cm -o name) x=y", {}, ["a", "b"]),
+        ('echo "$(helm install x ./chart)"', {}, ["a", "b"]),
+    ],
+)
+def test_a_command_owns_the_writes_that_its_text_allows(line, files, own):
+    row = UserCommand(text=line, files=files)
+    objects = [{"metadata": {"name": name, "namespace": "default"}} for name in "ab"]
+    during = [Write(number, 0, "configmaps", number, None, obj) for number, obj in enumerate(objects)]
+    assert [write.obj["metadata"]["name"] for write in own_writes(Typed(row, row, line, line), during)] == own
