@@ -5,9 +5,9 @@ name or a value has the word "namespace".
 """
 
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from core.lib.kube.objects import Obj
 from core.teaching.exercise_format.declared_goals import states
@@ -19,9 +19,6 @@ from core.teaching.exercise_format.declared_goals.reading import (
     ON_COMPONENTS,
     DeclaredGoal,
     Subject,
-    fields_of,
-    is_declared,
-    read_declared,
 )
 from core.teaching.exercise_format.declared_goals.values import (
     ANY,
@@ -52,17 +49,6 @@ class GoalScope(NamedTuple):
 
 
 DEFAULT_SCOPE = GoalScope()
-
-
-def to_expression(goal: Mapping[str, Any], scope: GoalScope = DEFAULT_SCOPE) -> Expression:
-    """Return the expression of a declared goal or of a `that` goal, given as the mapping of its YAML. Raises BadLab."""
-    fields = fields_of(goal)
-    if not is_declared(fields):
-        return fields.expression("that")
-    declared = read_declared(fields)
-    fields.take("say", str, "")
-    fields.end()
-    return compile_goal(declared, scope)
 
 
 def compile_goal(goal: DeclaredGoal, scope: GoalScope) -> Expression:

@@ -3,7 +3,7 @@
 import pytest
 
 from core.teaching.authoring.solutions.reasons import reasons
-from core.teaching.exercise_format.declared_goals.compiling import to_expression
+from tests.support.teaching.labs.declared_goals import to_expression
 from tests.support.teaching.labs.small_lessons import played, shown, write_steps
 
 pytestmark = pytest.mark.django_db(transaction=True)

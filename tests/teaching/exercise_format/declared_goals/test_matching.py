@@ -2,9 +2,10 @@
 
 import pytest
 
-from core.teaching.exercise_format.declared_goals.compiling import GoalScope, to_expression
+from core.teaching.exercise_format.declared_goals.compiling import GoalScope
 from core.teaching.exercise_format.declared_goals.values import escaped
 from core.teaching.expressions.compiling import NotYet
+from tests.support.teaching.labs.declared_goals import to_expression
 
 pytestmark = pytest.mark.quick
 
