@@ -6,7 +6,7 @@ from typing import IO
 from django.contrib.auth.models import User
 
 from core.lib.language import phrase
-from core.models import Upload
+from core.models import ExerciseDraft, Upload
 from core.models.turns import turn
 from core.teaching.authoring import uploads
 from core.teaching.exercise_format.loading.loader import lab_name
@@ -62,3 +62,5 @@ def _release_if_gone(name: str) -> None:
     if not (uploads_folder() / name).exists():
         with turn():
             Upload.objects.filter(name=name).delete()
+            # Each draft is now the only copy, which a new upload of this name must not replace.
+            ExerciseDraft.objects.filter(upload=name).update(published_digest="")

@@ -69,8 +69,9 @@ def groups_of(user: User | None) -> list[Group]:
         if not (role := role_of(user, home.name)):
             continue
         group = Group(upload=home.name, may_change=role >= StaffRole.CO_TEACHER)
+        linked = [each for each in unlisted if each.upload == home.name and group.may_change]
         for published in published_in(home.name):
-            draft = next((each for each in unlisted if each.upload == home.name and is_draft_of(each, published)), None)
+            draft = next((each for each in linked if is_draft_of(each, published)), None)
             if draft:
                 unlisted.remove(draft)
             group.entries.append(_published_entry(published, labs.get(published.path), draft))

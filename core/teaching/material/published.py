@@ -6,6 +6,7 @@ from hashlib import sha256
 from pathlib import Path
 
 from core.models import ExerciseDraft
+from core.teaching.authoring.ownership import role_of
 from core.teaching.drills.reading import DrillFormat
 from core.teaching.exercise_format.loading.demo_files import script_name, scripts_in
 from core.teaching.exercise_format.loading.editions import files_of
@@ -14,6 +15,7 @@ from core.teaching.exercise_format.loading.registry import list_exercises, uploa
 from core.teaching.material.folders.folder import Files
 from core.teaching.parsing.fields import find_file
 from core.teaching.parsing.translations import FILES
+from core.web.common.access.staff import StaffRole
 
 Kind = ExerciseDraft.Kind
 DRILL_MARKER = re.compile(rb"(?m)^(?:\xef\xbb\xbf)?%b:" % DrillFormat.marker.encode())
@@ -64,8 +66,12 @@ def published_in(upload: str) -> list[Published]:
 
 
 def published_as(draft: ExerciseDraft) -> Published | None:
-    """Return what students get of a draft, or None if it was never published or its upload has been removed."""
-    candidates = published_in(draft.upload) if draft.upload else []
+    """Return what students get of a draft, or None if it has no upload that its owner may change.
+
+    The owner may have lost that role, or another instructor may have taken the name of a removed upload.
+    """
+    may_change = draft.upload and role_of(draft.owner, draft.upload) >= StaffRole.CO_TEACHER
+    candidates = published_in(draft.upload) if may_change else []
     return next((each for each in candidates if is_draft_of(draft, each)), None)
 
 

@@ -12,7 +12,7 @@ from core.lib.language import translate_noted
 from core.models import ExerciseDraft
 from core.models.turns import turn
 from core.simulator.jobs.protocol import JobFailed
-from core.teaching.authoring.ownership import install_as, role_of
+from core.teaching.authoring.ownership import install_as
 from core.teaching.authoring.uploads import NOT_WRITTEN, BadPack, zipped
 from core.teaching.exercise_format.loading.registry import uploads_folder
 from core.teaching.material import drafts
@@ -22,7 +22,6 @@ from core.teaching.material.proofs import prove_now
 from core.teaching.material.published import Published, digest_of, is_overtaken, published_as
 from core.teaching.material.working_cluster import title_at
 from core.teaching.scripts.proof import State
-from core.web.common.access.staff import StaffRole
 
 _installing = threading.Lock()  # two drafts can be parts of one upload
 
@@ -57,8 +56,7 @@ class Package(NamedTuple):
 
 def package_of(draft: ExerciseDraft) -> Package:
     """Return the upload with the draft's files, and with its other exercises as they are."""
-    published = published_as(draft)
-    if published and role_of(draft.owner, published.upload) > StaffRole.NONE:
+    if published := published_as(draft):
         return Package(published.upload, draft.name, _other_files(published) | _placed(draft.files, published))
     keeps_name = draft.upload and is_free(draft.name)  # assignments and links can still have it
     name = draft.name if keeps_name else free_name(draft.kind, drafts.folder_of(draft).title)

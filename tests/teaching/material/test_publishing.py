@@ -7,7 +7,7 @@ import pytest
 from django.contrib.auth.models import User
 from django.core.files.uploadedfile import SimpleUploadedFile
 
-from core.models import Assignment, Cluster, ExerciseDraft
+from core.models import Assignment, Cluster, ExerciseDraft, Upload
 from core.teaching.authoring.uploads import export, zipped
 from core.teaching.demos.script_registry import script_named
 from core.teaching.exercise_format.loading.registry import lab_named, uploads_folder
@@ -158,3 +158,28 @@ def test_a_draft_and_its_sources_are_private(settings):
     assert "Copy and change" not in member.get("/labs/").text
     assert "Copy and change" in colleague.get("/labs/").text
     assert ExerciseDraft.objects.get() == draft
+
+
+@pytest.mark.parametrize("is_private", [True, False])
+def test_a_former_co_teacher_keeps_the_draft_and_gets_no_later_version(settings, is_private):
+    settings.IS_SHARED = True
+    grace, colleague = login("grace"), login("colleague")
+    upload(grace, "exam.zip", {"exam": READING})
+    Upload.objects.get().co_teachers.add(User.objects.get(username="colleague"))
+    draft = edit(colleague, "exam", "exam")
+    Upload.objects.get().co_teachers.clear()
+    Upload.objects.update(is_private=is_private)
+    upload(grace, "exam.zip", {"exam": READING | {"lesson.md": READING["lesson.md"].replace(b"Old.", b"Secret.")}})
+    assert [entry.state for group in groups_of(draft.owner) for entry in group.entries if entry.draft] == ["draft"]
+    assert publish(colleague, draft).status_code == 200
+    assert ExerciseDraft.objects.get().files == READING
+    assert (lab_named("exam").steps[0].text, lab_named("the-quiz").steps[0].text) == ("Secret.", "Old.")
+
+
+def test_an_unpublished_draft_is_the_only_copy_so_no_upload_replaces_it(client):
+    draft = with_text(drafts.create(None, "lab", READING), "Mine.")
+    publish(client, draft)
+    client.post("/own-labs/", {"remove": "the-quiz"})
+    upload(client, "the-quiz.zip", {"the-quiz": READING})
+    assert states() == {"the-quiz": "overtaken"}
+    assert ExerciseDraft.objects.get().files == draft.files
