@@ -8,6 +8,7 @@ from pathlib import Path
 
 from django.db import transaction
 from django.http import HttpRequest
+from django.shortcuts import get_object_or_404
 from django.urls import reverse
 
 from core.lib.language import tr, translate_noted
@@ -53,8 +54,7 @@ def start_trial(request: HttpRequest, draft: ExerciseDraft, key: str) -> str:
             cluster = start_lab(lab_named(draft.name, edition=edition), edition).cluster
     except (BadLab, BadCluster, JobFailed) as error:
         raise NotOpened(tr("This draft cannot start yet: {details}", details=translate_noted(str(error)))) from None
-    _keep(draft, cluster)
-    return reverse("lab", args=[cluster.name])
+    return reverse("lab", args=[_keep(draft, cluster).name])
 
 
 def _pin(folder: Path) -> str:
@@ -63,14 +63,17 @@ def _pin(folder: Path) -> str:
     return pin([folder])
 
 
-def _keep(draft: ExerciseDraft, cluster: Cluster) -> None:
+def _keep(draft: ExerciseDraft, cluster: Cluster) -> Cluster:
+    """Return the trial. If two requests start one, the first is kept. Raises Http404 if the draft has been deleted."""
     with turn():
-        ExerciseDraft.objects.filter(pk=draft.pk).update(trial_cluster=cluster)
+        is_first = ExerciseDraft.objects.filter(pk=draft.pk, trial_cluster=None).update(trial_cluster=cluster)
+    if not is_first:
+        delete_clusters([cluster.pk])
+    return get_object_or_404(Cluster, tried_draft=draft)
 
 
 def _start_demo(draft: ExerciseDraft, place: int) -> Cluster:
-    cluster = start_demo(script_of_draft(draft))
-    _keep(draft, cluster)
+    cluster = _keep(draft, start_demo(script_of_draft(draft)))
     if place:
         with turn():
             DemoRun.objects.filter(cluster=cluster).update(request=str(place))  # the page makes the jump

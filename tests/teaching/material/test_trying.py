@@ -7,7 +7,7 @@ from core.simulator.engine.creation import clusters
 from core.simulator.engine.history import forks
 from core.teaching.exercise_format.loading.registry import lab_catalog
 from core.teaching.labs.views import session_of
-from core.teaching.material import drafts, working_cluster
+from core.teaching.material import drafts, trying, working_cluster
 from tests.support.soak import in_soak
 from tests.support.teaching.drafts import DEMO, LAB, configmaps, lab_draft, local_request
 
@@ -67,3 +67,10 @@ def test_a_demo_opens_and_starts_at_any_scene(client):
     unfinished = drafts.change(draft, lambda folder: folder.with_text("1", "").with_text("2", ""))
     working_cluster.open_at(local_request(), unfinished, "1")
     assert configmaps(unfinished.cluster) == {"one"}
+
+
+def test_a_double_click_leaves_one_trial(client, monkeypatch):
+    draft = lab_draft()
+    monkeypatch.setattr(trying, "delete_trials", lambda _: None)  # both requests have passed it before either starts
+    first, second = (client.post(f"/material/{draft.pk}/try").url for _ in range(2))
+    assert (first, Cluster.objects.get()) == (second, ExerciseDraft.objects.get().trial_cluster)
