@@ -62,7 +62,7 @@ class Editor:
             "add": self.add,
             "move": self.move,
             "delete": self.delete,
-            "undo": undo,
+            "undo": self.undo,
             "open": self.open,
             "record": self.record,
             "stop": self.stop,
@@ -144,6 +144,11 @@ class Editor:
         edit.change(lambda folder: folder.without(edit.key), undo=sentence)
         remaining = edit.folder.parts[: max(index, 1)]
         edit.key = remaining[-1].key if remaining else ""
+
+    def undo(self, edit: Edit) -> None:
+        """Revert the last change. That can give the key of the recorded part to another one."""
+        recording.refuse_while_recording(edit)
+        undo(edit)
 
     def delete_command(self, edit: Edit) -> None:
         """Delete a command from the script of the open part."""

@@ -80,3 +80,11 @@ def test_a_new_demo_offers_the_past_commands_of_its_cluster(client):
 def test_a_demo_without_a_source_offers_no_past_commands(author):
     assert "past-commands" not in author.sees("").values
     assert "no longer exists" in author.does("past-commands", "")["refusal"]
+
+
+def test_undo_cannot_give_the_number_of_a_recorded_scene_to_another(author):
+    author.does("delete", "1")
+    author.does("record", "1")
+
+    assert author.does("undo", "1") == {"refusal": "Stop or cancel the recording first."}
+    assert [part.text for part in author.folder.parts] == ["Two."]
