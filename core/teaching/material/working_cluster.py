@@ -3,7 +3,6 @@
 from collections.abc import Callable
 from typing import Any
 
-from django.contrib import messages
 from django.db import transaction
 from django.db.models import Q
 from django.http import HttpRequest
@@ -51,17 +50,9 @@ class NotOpened(CannotEdit):
     """The replay has failed, and the cluster is unchanged. The message is translated."""
 
 
-def ensure(request: HttpRequest, draft: ExerciseDraft) -> Cluster:
-    """Return the working cluster. A missing one is built, at the start of the exercise.
-
-    If that start cannot be played, the cluster stays empty and the page gets a warning, so that the editor still opens.
-    """
-    cluster, is_new = _cluster_of(draft)
-    if is_new:
-        try:
-            open_at(request, draft, None)
-        except NotOpened as error:
-            messages.warning(request, str(error))
+def ensure(draft: ExerciseDraft) -> Cluster:
+    """Return the working cluster, and keep it awake. A new one is empty until `open_at`."""
+    cluster = _cluster_of(draft)
     suspension.touch(cluster)
     return cluster
 
@@ -72,7 +63,7 @@ def open_at(request: HttpRequest, draft: ExerciseDraft, key: str | None) -> list
     A scene of a demo is played too, because the audience reads its caption afterward.
     Return the new paths of the author's files that the replay's files have displaced.
     """
-    cluster, _ = _cluster_of(draft)
+    cluster = _cluster_of(draft)
     reached = replay(request, draft, key, cluster)
     with turn(), transaction.atomic():
         backups = supply_files(draft, cluster, reached.files)
@@ -80,11 +71,11 @@ def open_at(request: HttpRequest, draft: ExerciseDraft, key: str | None) -> list
     return backups
 
 
-def _cluster_of(draft: ExerciseDraft) -> tuple[Cluster, bool]:
-    """Also return whether the cluster is new. If two tabs create one, the first is kept."""
+def _cluster_of(draft: ExerciseDraft) -> Cluster:
+    """If two tabs create one, the first is kept."""
     if cluster := Cluster.objects.filter(draft=draft).first():
         draft.cluster = cluster
-        return cluster, False
+        return cluster
     delete_idle_clusters(draft)
     cluster = gallery.begin_with_free_name(EMPTY, f"draft-{draft.name}")
     with turn():
@@ -95,7 +86,7 @@ def _cluster_of(draft: ExerciseDraft) -> tuple[Cluster, bool]:
             drafts.locked(draft)  # raises Http404 if the draft has been deleted
         return _cluster_of(draft)
     draft.cluster = cluster
-    return cluster, True
+    return cluster
 
 
 def replay(

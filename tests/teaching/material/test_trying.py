@@ -45,10 +45,9 @@ def test_a_draft_that_cannot_start_says_why(client):
 
 @pytest.mark.parametrize("kind", ["lab", in_soak("drill"), in_soak("demo")])
 def test_a_new_draft_opens_its_working_cluster(client, kind):
-    client.post("/material/new", {"kind": kind})
-    request = local_request()
-    working_cluster.ensure(request, ExerciseDraft.objects.get())
-    assert list(request._messages) == []
+    page = client.post("/material/new", {"kind": kind}, follow=True)
+    assert list(page.context["messages"]) == []
+    assert ExerciseDraft.objects.get().cluster
 
 
 def test_a_drill_starts_broken(client):

@@ -23,12 +23,14 @@ def home():
     return {file.path: bytes(file.content) for file in HomeFile.objects.filter(kind="file")}
 
 
-def test_it_starts_with_the_objects_and_is_built_again_after_its_deletion():
+def test_it_starts_with_the_objects_and_is_built_again_after_its_deletion(client):
     draft = lab_draft()
-    first = working_cluster.ensure(local_request(), draft)
-    assert working_cluster.ensure(local_request(), draft) == first
+    client.get(f"/material/{draft.pk}/")
+    first = Cluster.objects.get()
+    assert working_cluster.ensure(draft) == first
     clusters.delete(first)
-    assert configmaps(working_cluster.ensure(local_request(), draft)) == {"start"}
+    client.get(f"/material/{draft.pk}/")
+    assert configmaps(Cluster.objects.get()) == {"start"}
 
 
 def test_a_step_opens_after_the_earlier_ones_and_keeps_the_authors_files():
@@ -58,20 +60,18 @@ def test_an_earlier_step_that_fails_is_named_and_changes_nothing():
     assert configmaps(draft.cluster) == set()
 
 
-def test_an_invalid_manifest_gives_an_empty_cluster_and_a_warning():
+def test_an_invalid_manifest_gives_an_empty_cluster_and_a_warning(client):
     draft = drafts.create(None, "lab", LAB | {"lab.yaml": LAB["lab.yaml"].replace(b"ConfigMap\n", b"Config\n")})
-    request = local_request()
-    assert configmaps(working_cluster.ensure(request, draft)) == set()
-    assert "cannot start: lab.yaml:" in str(*request._messages)
+    assert "cannot start: lab.yaml:" in client.get(f"/material/{draft.pk}/").text
+    assert configmaps(Cluster.objects.get()) == set()
 
 
-def test_an_author_has_few_clusters_and_they_go_with_the_author(monkeypatch):
-    monkeypatch.setattr(working_cluster, "open_at", lambda *_: [])
+def test_an_author_has_few_clusters_and_they_go_with_the_author():
     user = User.objects.create_user("grace", is_staff=True)
     recording, oldest, *others = [lab_draft(user) for _ in range(WORKING_MAX + 2)]
     drafts.update_state(recording, recording={"key": "one"})
     for draft in (recording, oldest, *others):
-        working_cluster.ensure(local_request(), draft)
+        working_cluster.ensure(draft)
     assert set(Cluster.objects.all()) == {draft.cluster for draft in (recording, *others)}
     user.delete()
     assert not Cluster.objects.exists()

@@ -7,7 +7,7 @@ from core.teaching.material.editor.edit import Edit
 
 def remember(edit: Edit, position: str) -> None:
     """Note that the cluster has just reached a position."""
-    cluster = working_cluster.ensure(edit.request, edit.draft)
+    cluster = working_cluster.ensure(edit.draft)
     edit.set_state(position={"at": position, "cluster": cluster.pk, "mark": mark_of(cluster)})
 
 
@@ -22,4 +22,4 @@ def is_untouched_at(edit: Edit, position: str) -> bool:
     mark = edit.state("position").get("mark")
     if not mark or not is_at(edit, position):
         return False
-    return not lines_since(edit.request, working_cluster.ensure(edit.request, edit.draft), mark)
+    return not lines_since(edit.request, working_cluster.ensure(edit.draft), mark)

@@ -22,7 +22,7 @@ class Recording:
 
 def begin(edit: Edit) -> None:
     """Record from now on, for the open part."""
-    cluster = working_cluster.ensure(edit.request, edit.draft)
+    cluster = working_cluster.ensure(edit.draft)
     recording = {"key": edit.key, "purpose": edit.value, "cluster": cluster.pk, "mark": mark_of(cluster)}
     edit.set_state(recording=recording, position=None)
 
@@ -41,7 +41,7 @@ def refuse_while_recording(edit: Edit) -> None:
 
 def lines(edit: Edit) -> list[str]:
     """Return what the running recording has so far."""
-    cluster = working_cluster.ensure(edit.request, edit.draft)
+    cluster = working_cluster.ensure(edit.draft)
     return lines_since(edit.request, cluster, current(edit)["mark"], edit.folder.files)
 
 
@@ -51,7 +51,7 @@ def read(edit: Edit) -> Recording:
     if not recording:
         raise EditRefused(tr("No recording is running."))
     edit.key = recording["key"]
-    cluster = working_cluster.ensure(edit.request, edit.draft)
+    cluster = working_cluster.ensure(edit.draft)
     is_demo = edit.draft.kind == ExerciseDraft.Kind.DEMO
     recorded = recorded_since(edit.request, cluster, recording["mark"], edit.folder.files, is_demo=is_demo)
     omitted = " ".join(recorded.omitted)

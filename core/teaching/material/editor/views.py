@@ -3,6 +3,7 @@
 from http import HTTPStatus
 from typing import Any
 
+from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
 from django.views.decorators.cache import never_cache
@@ -13,7 +14,7 @@ from core.lib.language import translate_noted
 from core.simulator.jobs.protocol import JobFailed
 from core.teaching.history_scripts.starts import Refused
 from core.teaching.material import drafts, working_cluster
-from core.teaching.material.editor import fields, positions, recording
+from core.teaching.material.editor import fields, recording
 from core.teaching.material.editor.edit import Edit
 from core.teaching.material.editor.editor import Editor
 from core.teaching.material.editor.registry import EDITORS
@@ -32,12 +33,21 @@ REFUSALS = (CannotEdit, Refused, JobFailed)
 def page(request: HttpRequest, pk: int) -> HttpResponse:
     """Show the dashboard of the working cluster, with the list beside it."""
     edit, editor = _edit(request, pk, CARD_KEY)
-    is_new = edit.draft.cluster_id is None
-    cluster = working_cluster.ensure(request, edit.draft)
-    if is_new:
-        positions.remember(edit, editor.position(edit))
+    if edit.draft.cluster_id is None:
+        _open_start(edit, editor)
+    cluster = working_cluster.ensure(edit.draft)
     edit.key = request.GET.get("part", recording.current(edit).get("key", CARD_KEY))
     return render(request, "material/editor/page.html", context_of(request, cluster) | _list_context(edit, editor))
+
+
+def _open_start(edit: Edit, editor: Editor) -> None:
+    """If the start cannot be played, the cluster stays empty and has no position, so that the editor still opens."""
+    try:
+        editor.open(edit)
+    except working_cluster.NotOpened as error:
+        edit.notice = str(error)
+    if edit.notice:
+        messages.warning(edit.request, edit.notice)
 
 
 @never_cache

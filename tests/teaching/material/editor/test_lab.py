@@ -4,7 +4,9 @@ import pytest
 from django.contrib.auth.models import User
 from django.urls import reverse
 
-from core.teaching.material import drafts
+from core.models import Cluster
+from core.simulator.jobs.protocol import JobFailed
+from core.teaching.material import drafts, working_cluster
 from tests.support.teaching.drafts import LAB, configmaps, lab_draft
 from tests.support.teaching.editor import Author, Controls
 from tests.support.teaching.folders import CATALOG, files_in
@@ -154,3 +156,14 @@ def test_the_draft_of_another_instructor_is_not_found(client):
         client.post(reverse("material-do", args=[draft.pk, "delete"]), {"part": "one"}),
     ]
     assert {response.status_code for response in responses} == {404}
+
+
+def test_a_first_replay_that_has_failed_is_repeated_before_a_recording(author, monkeypatch):
+    def cancel(*_):
+        raise JobFailed("canceled")
+
+    with monkeypatch.context() as patch:
+        patch.setattr(working_cluster.jobs, "call", cancel)
+        assert "cannot start" in author.client.get(reverse("material-edit", args=[author.draft.pk])).text
+    author.does("record", "one")
+    assert configmaps(Cluster.objects.get()) == {"start"}
