@@ -128,6 +128,7 @@ class Editor:
             return folder
 
         edit.change(add_part)
+        goals.forget(edit)
 
     def move(self, edit: Edit) -> None:
         """Move the open part up or down."""

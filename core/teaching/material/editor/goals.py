@@ -89,6 +89,13 @@ def loosen(edit: Edit, recorded: Recording) -> None:
         change_wants(edit, lambda _: shared, undo=noted("The goals now accept both solutions."))
 
 
+def forget(edit: Edit) -> None:
+    """Drop what the editor's state has for the open part. A new part can have the key of a deleted one."""
+    for name in ("offered", "proposed", "added"):
+        if _kept(edit, name):
+            _keep(edit, name, [])
+
+
 def _namespace(edit: Edit) -> str:
     namespace = str(edit.part.fields.get("namespace") or edit.folder.card.get("namespace") or "*")
     return "default" if namespace == "*" else namespace

@@ -167,3 +167,12 @@ def test_a_first_replay_that_has_failed_is_repeated_before_a_recording(author, m
         assert "cannot start" in author.client.get(reverse("material-edit", args=[author.draft.pk])).text
     author.does("record", "one")
     assert configmaps(Cluster.objects.get()) == {"start"}
+
+
+def test_a_new_task_is_not_offered_the_goals_of_a_deleted_one(author):
+    key = author.does("add", "two", "act")["part"]
+    author.does("add-goal", key, "field", exists="configmap/three")
+    author.does("toggle-goal", key, *author.sees(key).values["toggle-goal"], checked="false")
+    author.does("delete", key)
+    assert author.does("add", "two", "act")["part"] == key
+    assert "toggle-goal" not in author.sees(key).values
