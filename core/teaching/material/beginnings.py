@@ -51,17 +51,19 @@ def from_upload(user: User | None, published: Published) -> ExerciseDraft:
 
 
 def follow_upload(draft: ExerciseDraft, published: Published) -> None:
-    """Give a draft without changes of its own the files of a newer upload."""
+    """Give a draft without changes of its own the files of a newer upload. A running recording is such a change."""
     files = published.files
     digest = digest_of(files)
     if digest == draft.published_digest or published.kind != draft.kind:
         return
     with turn(), transaction.atomic():
         newest = drafts.locked(draft)
-        if digest_of(newest.files) not in (newest.published_digest, digest):
+        is_recording = newest.cluster_id and newest.editor_state.get("recording")
+        if is_recording or digest_of(newest.files) not in (newest.published_digest, digest):
             return
         if newest.files != files:
             drafts.store_files(newest, files)
+            drafts.update_state(newest, position=None)  # the working cluster has the earlier manifests
         ExerciseDraft.objects.filter(pk=draft.pk).update(published_digest=digest)
     draft.refresh_from_db()
 

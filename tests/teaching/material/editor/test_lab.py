@@ -4,9 +4,11 @@ import pytest
 from django.contrib.auth.models import User
 from django.urls import reverse
 
-from core.models import Cluster
+from core.models import Cluster, ExerciseDraft
 from core.simulator.jobs.protocol import JobFailed
 from core.teaching.material import drafts, working_cluster
+from core.teaching.material.beginnings import follow_upload
+from core.teaching.material.published import Published, digest_of
 from tests.support.teaching.drafts import LAB, configmaps, lab_draft
 from tests.support.teaching.editor import Author, Controls
 from tests.support.teaching.folders import CATALOG, files_in
@@ -176,3 +178,21 @@ def test_a_new_task_is_not_offered_the_goals_of_a_deleted_one(author):
     author.does("delete", key)
     assert author.does("add", "two", "act")["part"] == key
     assert "toggle-goal" not in author.sees(key).values
+
+
+def test_a_newer_upload_waits_for_a_recording_and_then_outdates_the_cluster(author, tmp_path):
+    ExerciseDraft.objects.update(published_digest=digest_of(LAB))
+    newer = LAB | {"lab.yaml": LAB["lab.yaml"].replace(b"name: start", b"name: newer")}
+    for path, content in newer.items():
+        (tmp_path / path).write_bytes(content)
+
+    def follows():
+        follow_upload(ExerciseDraft.objects.get(), Published(tmp_path))
+        return author.folder.files == newer
+
+    author.does("record", "one")
+    assert not follows()
+    author.does("cancel", "one")
+    author.does("open", "one")
+    assert follows()
+    assert 'data-needs-opening="true"' in author.sees("one").html
