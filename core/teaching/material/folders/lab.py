@@ -14,7 +14,7 @@ from core.teaching.authoring.solution_file import SOLUTION
 from core.teaching.exercise_format.answer_types import key_of
 from core.teaching.exercise_format.loading.loader import CARD, LESSON
 from core.teaching.history_scripts.capture import Capture
-from core.teaching.material.folders.folder import CannotEdit, Files
+from core.teaching.material.folders.folder import CannotEdit, Files, reordered
 from core.teaching.material.folders.lesson import LessonFolder, card_text, key_at_line, unused_name
 from core.teaching.material.folders.solution import Section, Solution, new_solution, read_sections, without_output
 from core.teaching.material.folders.step_blocks import StepBlock
@@ -83,6 +83,14 @@ class LabFolder(LessonFolder):
         if changed == section:
             return self
         return self._with_solution(solution.with_section(key, _with_answer(changed, block)))
+
+    def moved(self, key: str, offset: int) -> Self:
+        """Move a step. One with a set-up cannot become the first, because moving it back would leave the set-up."""
+        first = reordered(self.keys, self.index_of(key), offset)[0]
+        if first != self.keys[0] and self.part(first).fields.get("setup"):
+            title = self._titles[first]
+            raise CannotEdit(tr("The step “{title}” has its own set-up, so it cannot be the first.", title=title))
+        return super().moved(key, offset)
 
     @cached_property
     def _solution(self) -> Solution:

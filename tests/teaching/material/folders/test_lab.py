@@ -244,3 +244,11 @@ def test_the_solution_of_a_lab_that_only_the_editor_wrote_plays():
 
     with written("mine", folder.files) as path:
         call_command("lab", "check", str(path))
+
+
+@pytest.mark.parametrize(("key", "offset"), [("Stop it", -1), ("Welcome", 1)])
+def test_no_move_makes_the_set_up_of_a_later_step_a_part_of_the_start(key, offset):
+    folder = lab().with_field("Stop it", "setup", "> kubectl run old --image=nginx\n")
+
+    with pytest.raises(CannotEdit, match="“Stop it” has its own set-up"):
+        folder.moved(key, offset)
