@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from django.db import transaction
 
-from core.lib.language import translate_noted
+from core.lib.language import tr, translate_noted
 from core.models import ExerciseDraft
 from core.models.turns import turn
 from core.simulator.jobs.protocol import JobFailed
@@ -16,6 +16,7 @@ from core.teaching.authoring.ownership import install_as
 from core.teaching.authoring.uploads import NOT_WRITTEN, BadPack, zipped
 from core.teaching.exercise_format.loading.registry import uploads_folder
 from core.teaching.material import drafts
+from core.teaching.material.folders.drill import TICKET
 from core.teaching.material.folders.folder import Files
 from core.teaching.material.names import DEMO_UPLOAD, free_name, is_free, with_name
 from core.teaching.material.proofs import prove_now
@@ -83,6 +84,7 @@ def publish(draft: ExerciseDraft, overwrites: str = "") -> None:
 
     `overwrites` is the digest of a published version that the author has agreed to replace.
     """
+    _check_ticket(draft)
     _check_proof(draft)
     with _installing:
         draft.refresh_from_db(fields=["upload", "name", "published_digest"])  # after a double click, it is published
@@ -103,6 +105,14 @@ def _install(draft: ExerciseDraft, overwrites: str) -> None:
     except OSError as error:
         raise NotPublished(Problem(NOT_WRITTEN.format(why=error.strerror).translated())) from None
     _link(draft, package)
+
+
+def _check_ticket(draft: ExerciseDraft) -> None:
+    """A drill can be proven before its ticket is written, but its students would not know what to repair."""
+    folder = drafts.folder_of(draft)
+    for index, part in enumerate(folder.parts):
+        if part.kind == TICKET and not part.text.strip():
+            raise NotPublished(Problem(tr("Write what the users report."), part.key, title_at(folder, index)))
 
 
 def _check_proof(draft: ExerciseDraft) -> None:

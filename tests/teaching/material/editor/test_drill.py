@@ -13,7 +13,7 @@ from core.teaching.drills.drill_lab import DrillLab
 from core.teaching.drills.reading import DrillFormat
 from core.teaching.exercise_format.loading.loader import read_lab, read_objects
 from core.teaching.history_scripts.capture import Capture
-from core.teaching.material import drafts, proofs
+from core.teaching.material import drafts, proofs, publishing
 from core.teaching.material.folders.on_disk import written
 from core.teaching.material.folders.opening import new_files
 from tests.support.teaching.classroom.live import LiveRoom
@@ -78,6 +78,13 @@ def test_a_drill_tests_the_route_that_fails_and_has_users_there(client):
     assert goal.run.endswith(API)
     assert drill.card.sets_up_users
     assert drill.scripts.symptom.commands[0].expected[0] == "500 Internal Server Error"
+
+
+def test_a_drill_without_a_ticket_is_not_published(client):
+    author = quiz_author(client, "front.yaml")
+    with pytest.raises(publishing.NotPublished) as refusal:
+        publishing.publish(author.draft)
+    assert refusal.value.problems == (("Write what the users report.", "ticket", "Ticket"),)
 
 
 @pytest.mark.soak
