@@ -162,12 +162,12 @@ list.addEventListener('submit', async (event) => {
   form.closest('.add-goal')?.removeAttribute('open');
 });
 
-// *Publish* and *Try as a student* must have the last key that you typed.
+// *Publish* and *Try as a student* must have the last key that you typed, and a recording that you have just stopped.
 for (const form of document.querySelectorAll('form')) {
   if (!('afterSaving' in form.dataset)) continue;
   form.addEventListener('submit', async (event) => {
     event.preventDefault();
-    await queues.changes;
+    await Promise.all([queues.jobs, queues.changes]);
     if (!(await autosave.flush())) return;
     report(form.dataset.afterSaving);
     form.submit();
