@@ -40,7 +40,10 @@ _locks: WeakValueDictionary[int, threading.Lock] = WeakValueDictionary()  # by r
 def is_due(run: LabRun, step: Step) -> bool:
     """Return whether the step has a set-up that the cluster lacks, and that has not just failed."""
     record = run.steps.get(step.id, {})
-    return step.setup is not None and not record.get("setup_error") and not is_applied(run, step)
+    if step.setup is None or record.get("setup_error"):
+        return False
+    has_begun_without = record.get("kept") and record.get("setup") is None  # in a run of an earlier release
+    return not (step.setup.is_implicit and has_begun_without) and not is_applied(run, step)
 
 
 def is_applied(run: LabRun, step: Step) -> bool:

@@ -7,6 +7,7 @@ from core.analysis.readmodel.cluster_view import ClusterView
 from core.lib.kube.pods import is_ready
 from core.teaching.exercise_format.loading.loader import read_lab
 from core.teaching.labs.views import start_lab
+from core.teaching.runs import setup_runner
 from tests.support.teaching.labs.small_lessons import write_steps
 
 EXPLAIN = {"kind": "explain"}
@@ -40,3 +41,12 @@ def test_the_level_is_the_application_until_a_step_names_another(tmp_path):
 def test_the_first_step_opens_with_ready_pods(tmp_path):
     run = start_lab(lab_with_pod(tmp_path, EXPLAIN))
     assert is_ready(ClusterView.of(run.cluster).objects.get("pods", "default", "web"))
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_run_that_began_without_the_wait_keeps_its_start(tmp_path):
+    lab = lab_with_pod(tmp_path, EXPLAIN)
+    run = start_lab(lab)
+    (record,) = run.steps.values()
+    record["setup"] = None  # as an earlier release has stored it
+    assert not setup_runner.is_due(run, lab.steps[0])
