@@ -225,7 +225,7 @@ def read_clause(fields: Fields, index: int = 0) -> Clause:
     return clause
 
 
-def in_scope(clause: Clause, scope: GoalScope, *, hides_values: bool) -> Clause:
+def in_scope(clause: Clause, scope: GoalScope, *, hides_values: bool, hides_cause: bool = False) -> Clause:
     """Return a goal with its namespace, its expression, and a sentence if it has no `say`. Raises BadLab."""
     if isinstance(clause, Never):
         return clause
@@ -239,5 +239,5 @@ def in_scope(clause: Clause, scope: GoalScope, *, hides_values: bool) -> Clause:
     if clause.declared is None:
         return replace(clause, namespace=scope.namespace)
     that = compile_goal(clause.declared, scope)
-    say = sentence_of(clause.declared, hides_values=hides_values, manifests=scope.manifests)
+    say = sentence_of(clause.declared, hides_values=hides_values, hides_cause=hides_cause, manifests=scope.manifests)
     return replace(clause, say=own_say or SENTENCE.format(goal=say), that=that, namespace=scope.namespace)

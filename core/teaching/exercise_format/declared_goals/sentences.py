@@ -48,6 +48,7 @@ BOUNDS = {
     "!=": phrase("other than {number}"),
 }
 AS_REQUIRED = phrase("The {kind} {name} is as the task requires")
+OBJECTS_AS_REQUIRED = phrase("The cluster's objects are as the task requires")
 COMPONENTS_AS_REQUIRED = phrase("The cluster's components are in the required state")
 INVALID = phrase("This goal is invalid")
 
@@ -65,8 +66,12 @@ def describe(goal: Mapping[str, Any], *, hides_values: bool = False) -> str:
     return other_sentence(goal, hides_values=hides_values).translated()
 
 
-def sentence_of(goal: DeclaredGoal, *, hides_values: bool, manifests: Sequence[Obj] = ()) -> Phrase:
-    """Return what a declared goal requires."""
+def sentence_of(
+    goal: DeclaredGoal, *, hides_values: bool, hides_cause: bool = False, manifests: Sequence[Obj] = ()
+) -> Phrase:
+    """Return what a declared goal requires. With `hides_cause`, the object that must change is an answer too."""
+    if hides_cause and goal.verb in ("exists", "absent"):
+        return OBJECTS_AS_REQUIRED
     if hides_values and goal.verb in ON_COMPONENTS:
         return COMPONENTS_AS_REQUIRED  # the component is the cause that such a step hides
     words = _words(goal.by or goal.subject, manifests)

@@ -37,7 +37,7 @@ def _scoped(step: Step, of_lab: GoalScope, problems: Problems) -> Step:
 
     def completed(goal: Clause) -> Clause:
         with problems.collecting():
-            return in_scope(goal, scope, hides_values=step.hides_values)
+            return in_scope(goal, scope, hides_values=step.hides_values, hides_cause=step.is_puzzle)
         return goal
 
     if isinstance(step, ActStep):

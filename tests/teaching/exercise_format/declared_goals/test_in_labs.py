@@ -3,6 +3,7 @@
 import pytest
 
 from core.teaching.authoring.solutions.reasons import reasons
+from core.teaching.exercise_format.loading.loader import read_lab
 from tests.support.teaching.labs.declared_goals import to_expression
 from tests.support.teaching.labs.small_lessons import played, shown, write_steps
 
@@ -121,6 +122,13 @@ def test_hidden_answer_is_in_neither_sentence_nor_feedback(tmp_path, fields):
         assert "list pods" in "".join(reasons(player.session, 0)), "the author gets the difference"
     assert "Deployment api" in text
     assert [word for word in ("“7”", " 7", "1.28", "answer", "controller-manager", "list pods") if word in text] == []
+
+
+@pytest.mark.parametrize(("fields", "is_named"), [({"hide_cause": True}, False), ({"title": "Challenge: do it"}, True)])
+def test_the_object_that_is_a_hidden_cause_is_not_named(tmp_path, fields, is_named):
+    goals = {"absent": "networkpolicy/answer"}, {"exists": "configmap/answer"}
+    (step,) = read_lab(write_steps(tmp_path, task(*goals, **fields))).steps
+    assert ["answer" in goal.say for goal in step.wants] == [is_named] * 2
 
 
 def test_permissions_goal_refuses_extra_access_and_compares_with_the_start_of_its_step(tmp_path):
