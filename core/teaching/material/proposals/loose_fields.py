@@ -1,6 +1,7 @@
 """Rewrites the changed fields of an object so that other honest solutions have them too. Pure."""
 
 import re
+from collections.abc import Callable
 from typing import Any
 
 from core.lib.kube.objects import Obj
@@ -24,7 +25,7 @@ VALUE_MAX = 100  # characters that a student can be expected to repeat exactly
 WORD = re.compile(r"[\w./:-]*\w")
 
 
-def loose(tree: Obj, resource: str, old: Obj | None, new: Obj) -> Obj:
+def loose(tree: Obj, resource: str, old: Obj | None, new: Obj, mask: Callable[[str], str]) -> Obj:
     """Return `tree`, which has fields of the version `new`, without free names, Secret values and long texts."""
     if resource not in REGISTRY:  # the fields of a custom resource can mean anything
         return {name: _escaped(value) for name, value in tree.items() if (name, value) not in UNSET}
@@ -33,8 +34,9 @@ def loose(tree: Obj, resource: str, old: Obj | None, new: Obj) -> Obj:
         is_hidden = resource == "secrets" or name == "binaryData"
         earlier = (old or {}).get(name, {})
         if name in tree:
-            entries = ((key, new[name][key]) for key in tree[name])
-            tree[name] = {key: ANY if is_hidden else _data_pattern(text, earlier.get(key)) for key, text in entries}
+            tree[name] = {
+                key: ANY if is_hidden else _data_pattern(new[name][key], earlier.get(key), mask) for key in tree[name]
+            }
     return tree
 
 
@@ -101,11 +103,11 @@ def _probe(probe: Obj, named_ports: set[Any], *, is_tested: bool) -> Obj:
     return probe
 
 
-def _data_pattern(text: str, earlier: str | None) -> str:
-    """A file must exist. If it has changed, it must have the first word that is new in it."""
+def _data_pattern(text: str, earlier: str | None, mask: Callable[[str], str]) -> str:
+    """A file must exist. If it has changed, it must have the first new word that is no part of a password."""
     line = text.rstrip("\n")
     if "\n" not in line and len(line) <= VALUE_MAX:
         return escaped(line) + ("" if line == text else ANY)
-    words = (word for word in WORD.findall(text) if earlier is not None and word not in earlier)
+    words = (word for word in WORD.findall(mask(text)) if earlier is not None and word not in earlier)
     word = next(words, "")[:VALUE_MAX]
     return f"{ANY}{word}{ANY}" if word else ANY

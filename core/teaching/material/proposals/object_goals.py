@@ -21,6 +21,7 @@ from core.teaching.material.proposals.goal_fields import (
 from core.teaching.material.proposals.loose_fields import loose
 from core.teaching.material.proposals.recorded_step import (
     DEPLOYMENTS,
+    READY_RESOURCES,
     Candidate,
     Change,
     RecordedStep,
@@ -56,8 +57,15 @@ def object_candidates(step: RecordedStep, change: Change) -> list[Candidate]:
         has_chosen = any(each.weight == Weight.CHOSEN for each in found)
         return [*candidates(exists, Weight.INCIDENTAL if has_chosen else Weight.CHOSEN), *found]
     if found:
-        return found
+        return [*found, *_kept(change, new, name, found)]
     return list(_undone(step, change, old, new, name))
+
+
+def _kept(change: Change, new: Obj, name: str, found: list[Candidate]) -> Iterator[Candidate]:
+    """An `absent` goal also holds if a student deletes the whole object. For a workload, `ready` prevents that."""
+    chosen = [each for each in found if each.weight == Weight.CHOSEN] or found
+    if change.resource not in READY_RESOURCES and all("absent" in each.source for each in chosen):
+        yield from candidates(goal_about("exists", change.resource, new, name), chosen[0].weight)
 
 
 def name_pattern(step: RecordedStep, change: Change) -> str:
@@ -87,7 +95,7 @@ def _generated_prefix(obj: Obj) -> str:
 def _set(step: RecordedStep, change: Change, old: Obj | None, new: Obj, name: str, **fields: Any) -> list[Candidate]:
     """Return the candidates for the fields that differ in the version `new`."""
     resource = change.resource
-    tree = loose(set_fields(resource, old, new), resource, old, new)
+    tree = loose(set_fields(resource, old, new), resource, old, new, step.mask)
     tree = _with_expected_fields(step, change, tree) if old is None else tree
     if not tree:
         return []
@@ -144,7 +152,7 @@ def _removed(step: RecordedStep, change: Change, name: str) -> Iterator[Candidat
     old, new = change.old, change.new
     if old is None or new is None or ANY in name:
         return
-    tree = loose(removed_fields(change.resource, old, new), change.resource, old, old)
+    tree = loose(removed_fields(change.resource, old, new), change.resource, old, old, step.mask)
     seen = []
     for pruned, path, value in islice(leaves(tree) if tree else (), FIELDS_MAX):
         setting = _removed_setting(pruned, settings_of(new))

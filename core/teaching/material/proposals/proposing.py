@@ -1,5 +1,6 @@
 """Proposes the goals of the step that an author has just recorded, in a job."""
 
+from dataclasses import replace
 from typing import Any
 
 from django.http import HttpRequest
@@ -69,4 +70,5 @@ def proposals_for(
         written = (version for change in step.changes for version in (change.old, *change.versions) if version)
         values = ConfidentialValues([*secrets, *unreadable.chain_each(passwords_in_object, written)], public)
         tests = Tests(copy.holds_before, copy.holds_after, lambda goal: values.mask_object(goal) != goal)
+        step = replace(step, mask=values.mask)
         return propose_goals(step, tests, namespace=recording.namespace, is_repair=is_repair)

@@ -78,6 +78,7 @@ class RecordedStep:
     text           the text of the step, which can be empty
     files          the paths of the files that the script has written, below the home directory
     logs           returns the output of `kubectl logs` with some arguments
+    mask           returns a text without its confidential values
     """
 
     changes: Sequence[Change]
@@ -88,6 +89,7 @@ class RecordedStep:
     text: str = ""
     files: Sequence[str] = ()
     logs: Callable[[str], str] = lambda arguments: ""
+    mask: Callable[[str], str] = str
 
     def changes_of(self, *resources: str) -> list[Change]:
         """Return the changes to some resources."""

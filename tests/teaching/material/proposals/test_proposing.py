@@ -41,6 +41,25 @@ kubectl label $pod debug=yes"""
     assert {"exists": "pod/front-*", "has": {"metadata": {"labels": {"debug": "yes"}}}} in proposed.goals
 
 
+def test_no_goal_has_a_part_of_a_password():
+    def write(word: str) -> str:
+        data = json.dumps({"data": {"app.conf": f"port 80\nlogin {word}\n"}})
+        return f"kubectl patch configmap settings -p '{data}'\n"
+
+    lines = f"kubectl create secret generic token --from-literal='A=Sunflower!2024'\n{write('Sunflower!2024')}"
+
+    text = json.dumps(solved(start_with(write("none")), lines).proposed())
+
+    assert "app.conf" in text
+    assert "Sunflower" not in text
+
+
+def test_deleting_an_object_does_not_count_as_removing_its_field():
+    goals = solved(start_with(), "kubectl patch configmap settings -p 'data: {MODE: null}'").proposed().goals
+
+    assert solved(start_with(), "kubectl delete configmap settings").unmet(goals)
+
+
 def test_a_step_that_changes_nothing_has_no_goals():
     assert solved(start_with(), "kubectl scale deployment api --replicas=2").proposed() == ([], [])
 
