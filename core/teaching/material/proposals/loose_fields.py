@@ -30,6 +30,8 @@ def loose(tree: Obj, resource: str, old: Obj | None, new: Obj, mask: Callable[[s
     if resource not in REGISTRY:  # the fields of a custom resource can mean anything
         return {name: _escaped(value) for name, value in tree.items() if (name, value) not in UNSET}
     tree = dict(_rewritten(tree, "", _kept_names(old), _named_ports(new)) or {})
+    if old is None:  # an existing object can already have another tag of the image
+        _accept_any_tag(pod_spec_of(tree))
     for name in ("data", "binaryData") if resource in ("configmaps", "secrets") else ():
         is_hidden = resource == "secrets" or name == "binaryData"
         earlier = (old or {}).get(name, {})
@@ -47,6 +49,13 @@ def pod_spec_of(obj: Obj) -> Obj:
         if isinstance(spec, dict) and isinstance(spec.get(name), dict):
             spec = spec[name].get("spec")
     return spec if isinstance(spec, dict) and is_list_of_mappings(spec.get("containers")) else {}
+
+
+def _accept_any_tag(pod_spec: Obj) -> None:
+    """An author who gives no tag has chosen no version."""
+    for container in (*pod_spec.get("initContainers", ()), *pod_spec.get("containers", ())):
+        if "image" in container and ":" not in container["image"].rpartition("/")[2]:
+            container["image"] += f":{ANY}"
 
 
 def _kept_names(old: Obj | None) -> set[str]:

@@ -43,7 +43,8 @@ def _needed_by(goal: Goal) -> Iterator[tuple[str, bool]]:
             if path[-1] == "schedule":
                 yield from ((number, False) for number in re.findall(r"[1-9]\d*", str(value)))
             elif is_needed and not set(path) & set(IMPLIED_FIELDS):
-                yield from ((word, path[-1] == "image") for word in _words(value))
+                is_image = path[-1] == "image"
+                yield from ((word.removesuffix(":") if is_image else word, is_image) for word in _words(value))
         elif path[-1] in REFERENCES:
             yield from ((word.removesuffix("-"), False) for word in _words(str(value).rpartition("/")[2]))
         elif path[-1] in NEEDED:

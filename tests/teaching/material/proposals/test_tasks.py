@@ -109,6 +109,12 @@ TASKS = {
         ("""kubectl patch deployment api -p '{"spec": {"replicas": 4}}'""",),
         ("kubectl scale deployment api --replicas=3", "kubectl scale deployment front --replicas=4"),
     ),
+    "image without a tag": Task(
+        "Create the CronJob report with the image busybox. It runs every five minutes.",
+        "kubectl create cronjob report --image=busybox --schedule='*/5 * * * *' -- date",
+        ("kubectl create cronjob report --image=busybox:1.37 --schedule='*/5 * * * *' -- date",),
+        ("kubectl create cronjob report --image=alpine --schedule='*/5 * * * *' -- date",),
+    ),
     "image": Task(
         "Roll out version 1.28 of api.",
         NEW_VERSION + "kubectl annotate deployment api kubernetes.io/change-cause=update",
