@@ -40,6 +40,7 @@ SPECIAL_STATEMENTS = {
     ("failed", "CronJob"): phrase("A Job of the CronJob {name} has failed"),
     ("replaced", "Pod"): phrase("The Pod {name} has been replaced"),
 }
+ABOUT_ANY_NAME = {"exists": phrase("At least one {kind} exists"), "absent": phrase("There is no {kind}")}
 BOUNDS = {
     ">=": phrase("at least {number}"),
     "<=": phrase("at most {number}"),
@@ -150,6 +151,8 @@ def _statement(goal: DeclaredGoal, words: Mapping[str, str], manifests: Sequence
         return phrase(
             "The number of ready endpoints of the {kind} {name} is {bound}", **words, bound=_bound(goal.count)
         )
+    if goal.subject.name == ANY and goal.verb in ABOUT_ANY_NAME:
+        return ABOUT_ANY_NAME[goal.verb].format(kind=words["kind"])
     if goal.verb == "absent" and (goal.has or ANY in goal.subject.name):
         return phrase("There is no {kind} {name}", **words)
     return SPECIAL_STATEMENTS.get((goal.verb, words["kind"]), STATEMENTS[goal.verb]).format(**words)

@@ -29,6 +29,16 @@ pytestmark = pytest.mark.quick
             "At some time in this step: The component scheduler is stopped",
             "Irgendwann in diesem Schritt: Die Komponente scheduler ist gestoppt",
         ),
+        (
+            "{exists: hpa/*, has: {spec: {maxReplicas: 6}}}",
+            "At least one HorizontalPodAutoscaler exists, with maxReplicas: 6",
+            "Es gibt ein Objekt vom Typ HorizontalPodAutoscaler, mit maxReplicas: 6",
+        ),
+        (
+            "{absent: pod/*, has: {spec: {nodeName: a}}}",
+            "There is no Pod, with nodeName: a",
+            "Es gibt kein Objekt vom Typ Pod, mit nodeName: a",
+        ),
         ("{uses: cm/a, by: ds/b}", "The DaemonSet b uses the ConfigMap a", "DaemonSet b verwendet ConfigMap a"),
         ("{request: 'http://a', shows: hi}", "Requests to http://a return “hi”", "Anfragen an http://a liefern „hi“"),
         ("{that: 'true', say: Mine}", "Mine", "Mine"),
