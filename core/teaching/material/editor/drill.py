@@ -188,7 +188,8 @@ def _repair_context(edit: Edit) -> dict[str, Any]:
         "addresses": [
             AddressRow(each, any(map(each.is_tested_by, wants)), has_users(folder, each)) for each in addresses
         ],
-        "rows": [replace(row, unstated=[]) for row in found],  # a ticket states no values: the student finds them
+        # A ticket states no values: the student finds them.
+        "rows": [replace(row, unstated=[], warns_of_placement=False) for row in found],
         "has_other_goals": bool(others),
         "goal_forms": goal_forms.empty_forms(),
         "allow": lines_of(edit.part, "allow"),

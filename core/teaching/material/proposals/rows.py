@@ -11,6 +11,7 @@ from core.teaching.material.proposals.goal_fields import (
     Goal,
     GoalField,
     fields_of,
+    leaves,
     subject_of,
     with_any,
     with_field,
@@ -28,11 +29,15 @@ class Row:
     is_checked: bool
     can_be_any: bool
     unstated: list[str]
+    warns_of_placement: bool
+    """Whether this is the first checked row that names a node. Each run has its own seed, and so its own placement."""
 
 
 def rows_of(wants: list[Goal], offered: list[Goal], text: str) -> list[Row]:
     """Return the rows in the current language. They keep the order of `offered`, whichever are checked."""
     checked = {field.key for goal in wants for field in fields_of(goal)}
+    on_node = (field.key for goal in wants for field in fields_of(goal) if _names_node(field))
+    first_on_node = next(on_node, None)
     rows: dict[str, Row] = {}
     for goal in (*offered, *wants):
         fields = fields_of(goal)
@@ -44,6 +49,7 @@ def rows_of(wants: list[Goal], offered: list[Goal], text: str) -> list[Row]:
                 is_checked=is_checked,
                 can_be_any=is_checked and _can_be_any(field),
                 unstated=unstated_values(field, text) if is_checked else [],
+                warns_of_placement=field.key == first_on_node,
             )
     return list(rows.values())
 
@@ -83,6 +89,11 @@ def still_offered(wants: list[Goal], offered: list[Goal]) -> list[Goal]:
 
 def _field(goal: Goal, key: str) -> GoalField | None:
     return next((field for field in fields_of(goal) if field.key == key), None)
+
+
+def _names_node(field: GoalField) -> bool:
+    is_about_node = str(field.goal.get("exists")).startswith("node/")
+    return is_about_node or any(path[-1:] == ("nodeName",) for _, path, _ in leaves(field.goal))
 
 
 def _can_be_any(field: GoalField) -> bool:

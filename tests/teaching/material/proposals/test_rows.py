@@ -118,3 +118,16 @@ def test_a_checked_row_lists_what_the_text_does_not_state(goal, text, unstated):
 
     assert list(dict.fromkeys(value for row in rows for value in row.unstated)) == unstated
     assert not any(row.unstated for row in rows_of([], [goal], text))
+
+
+def test_only_the_first_checked_row_that_names_a_node_warns_about_placement():
+    cordoned = {"exists": "node/worker-1", "has": {"spec": {"unschedulable": True}}}
+    emptied = {"absent": "pod/*", "has": {"spec": {"nodeName": "worker-1"}}}
+    offered = [READY, cordoned, emptied]
+
+    def warned(wants: list[dict]) -> list[str]:
+        return [row.sentence.split(",")[0] for row in rows_of(wants, offered, "") if row.warns_of_placement]
+
+    assert warned(offered) == ["The Node worker-1 exists"]
+    assert warned([READY, emptied]) == ["There is no Pod"]
+    assert warned([READY]) == []
