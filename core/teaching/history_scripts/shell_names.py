@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from core.kubernetes.scheduler.placement import placement_key
 from core.lib.kube.objects import Obj, controller_of, is_deleting, key_of, labels_of
 from core.lib.kube.pods import is_ready, node_of
+from core.lib.kube.wellknown import REGION, ZONE
 from core.teaching.history_scripts.generated_names import TOKEN, Field, Generated, has_generated_name, name_prefix
 from core.teaching.parsing.here_documents import HERE_DOCUMENT
 
@@ -14,7 +15,7 @@ POD_MARK = re.compile("\0([0-9]+)\0")  # JSON escapes this character, and a name
 QUOTED = re.compile(r"""\\.|"(?:\\.|[^"\\])*"|(?P<single>'[^']*')|[^\\"']+|.""", re.DOTALL)
 OUTSIDE_SINGLE_QUOTES = """'"{}"'"""
 UNQUOTED_HERE_DOCUMENT = re.compile(r"<<-? *\w")
-VARYING_LABELS = ("-hash", "controller-uid", "pod-template-generation")  # their endings
+VARYING_LABELS = ("-hash", "controller-uid", "pod-template-generation", ZONE, REGION)  # their endings
 
 
 class ShellNames:

@@ -8,6 +8,7 @@ import pytest
 
 from core.journal.events import ClockSet
 from core.lib.kube.pods import is_ready, node_of
+from core.lib.kube.wellknown import ZONE
 from core.models import UserCommand
 from core.simulator.engine.history import forks
 from core.simulator.engine.injection.node_drain import drain
@@ -150,6 +151,13 @@ def test_a_drain_a_lost_node_and_a_skip_have_their_effect(author_with, tmp_path)
     assert script == "> drain node/worker-1\n> settle\n> kill node/worker-2\n> run 400s\n> settle\n"
     with played_in_lab(tmp_path, author.start(), script) as (cluster, _):
         assert [node_of(pod) for pod in cluster.all("pods", "default") if is_ready(pod)] == ["worker-3"] * 2
+
+
+def test_a_pod_is_looked_up_in_any_zone(author_with):
+    author = author_with(f"label node worker-1 {ZONE}=a", "create deployment web --image=nginx:1.27", workers=1)
+    assert author.pod()["metadata"]["labels"][ZONE] == "a"
+    author.outside(f"delete pod {author.pod()['metadata']['name']} --wait=false")
+    assert " -l app=web --no-headers " in author.recorded().script
 
 
 def test_a_skip_includes_the_time_before_it(author_with):
