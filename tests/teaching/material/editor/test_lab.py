@@ -37,6 +37,12 @@ def test_saving_every_untouched_field_changes_no_byte(client, name):
     assert author.folder.files == files
 
 
+def test_stop_recording_is_in_the_footer_that_stays_in_view(author):
+    author.does("record", "one")
+    footer = author.sees("one").html.partition('<footer id="parts-footer">')[2]
+    assert Controls(footer).values.keys() == {"stop", "cancel"}
+
+
 def test_a_prediction_needs_only_its_question_choices_and_answer(author):
     key = author.does("add", "one", "predict")["part"]
     author.does("add-choice", key)
