@@ -52,6 +52,12 @@ def last_sentence(text: str) -> str:
 
 
 @register.filter
+def with_code(text: str) -> SafeString:
+    """Show what a plain text has between backticks as code."""
+    return mark_safe(re.sub(r"`([^`]+)`", r"<code>\1</code>", escape(str(text))))
+
+
+@register.filter
 def breakable(name: str) -> SafeString:
     """Let a long name wrap after `/` and `:` instead of inside a word."""
     return mark_safe(re.sub("([/:])", r"\1<wbr>", escape(str(name))))

@@ -37,6 +37,15 @@ def test_saving_every_untouched_field_changes_no_byte(client, name):
     assert author.folder.files == files
 
 
+def test_students_see_the_code_in_a_question_and_its_choices(client):
+    question = "ask: Is `<b>` *there*?\nchoices: {a: '`one`', b: 'No'}\nanswer: a"
+    prediction = f"---\nkind: predict\ntitle: Guess\n{question}\n---\n\n"
+    draft = drafts.create(None, "lab", LAB | {"lesson.md": prediction.encode() + LAB["lesson.md"]}, "copy")
+    page = client.post(reverse("material-try", args=[draft.pk]), follow=True).text
+    assert "Is <code>&lt;b&gt;</code> *there*?" in page
+    assert "<span><code>one</code></span>" in page
+
+
 def test_stop_recording_is_in_the_footer_that_stays_in_view(author):
     author.does("record", "one")
     footer = author.sees("one").html.partition('<footer id="parts-footer">')[2]
