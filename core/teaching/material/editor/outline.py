@@ -4,11 +4,13 @@ from dataclasses import dataclass, field
 
 from core.lib.language import marked
 
+PROVING = "proving"
 STATES = {
     "proven": (marked("Proven"), "ok"),
     "failed": (marked("Failed"), "bad"),
     "not_reached": (marked("Not reached"), "gone"),
     "not_proven": (marked("Not proven"), "wait"),
+    PROVING: (marked("Proving…"), "gone"),
 }
 """The word and the tone for each state of a part's proof."""
 

@@ -17,6 +17,7 @@ from core.teaching.material import drafts, working_cluster
 from core.teaching.material.editor import fields, recording
 from core.teaching.material.editor.edit import Edit
 from core.teaching.material.editor.editor import Editor
+from core.teaching.material.editor.outline import PROVING
 from core.teaching.material.editor.registry import EDITORS
 from core.teaching.material.folders.folder import CARD_KEY, CannotEdit, ExerciseFolder
 from core.teaching.material.proofs import proof_of
@@ -117,7 +118,8 @@ def _list_context(edit: Edit, editor: Editor) -> dict[str, Any]:
     for entry in entries:
         found = proof.parts.get(entry.key)
         if found and editor.shows_proof(edit, entry.key):
-            entry.state, entry.problems = found.state, found.problems
+            is_shown = proof.is_current or found.state == "proven"  # the author may have just corrected a problem
+            entry.state, entry.problems = (found.state, found.problems) if is_shown else (PROVING, [])
     following = keys if edit.key == CARD_KEY else keys[keys.index(edit.key) + 1 :]
     running = recording.current(edit)
     return {

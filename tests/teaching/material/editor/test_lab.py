@@ -6,7 +6,7 @@ from django.urls import reverse
 
 from core.models import Cluster, ExerciseDraft
 from core.simulator.jobs.protocol import JobFailed
-from core.teaching.material import drafts, working_cluster
+from core.teaching.material import drafts, proofs, working_cluster
 from core.teaching.material.beginnings import follow_upload
 from core.teaching.material.published import Published, digest_of
 from tests.support.teaching.drafts import LAB, configmaps, lab_draft
@@ -76,6 +76,17 @@ def test_undo_restores_a_deleted_step_until_the_next_change(author):
     author.saves("one", "result", "Done", "")
     assert "undo" not in author.sees("one").values
     assert "can no longer undo" in author.does("undo", "one")["refusal"]
+
+
+def test_a_corrected_step_does_not_show_its_earlier_problem(author):
+    (row,) = author.sees("one").values["toggle-goal"]
+    author.does("toggle-goal", "one", row, checked="false")
+    author.draft.refresh_from_db()
+    proofs.prove_now(author.draft)
+    assert "This task has no goal" in author.sees("two").html
+    author.does("toggle-goal", "one", row, checked="true")
+    html = author.sees("two").html
+    assert ("This task has no goal" in html, "Failed" in html, "Proving…" in html) == (False, False, True)
 
 
 def test_an_unchecked_goal_stays_on_offer(author):
