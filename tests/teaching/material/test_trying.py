@@ -21,7 +21,9 @@ def try_draft(client, draft, step=""):
 def test_a_lab_starts_at_any_step_and_leaves_no_trace(client):
     draft = drafts.change(lab_draft(), lambda folder: folder.with_field("two", "setup", "> kubectl create cm set-up\n"))
     assert f'href="/material/{draft.pk}/"' in try_draft(client, draft).text
-    assert "Create the ConfigMap <code>two</code>" in try_draft(client, draft, "two").text
+    page = try_draft(client, draft, "two").text
+    assert "Create the ConfigMap <code>two</code>" in page
+    assert "You have not passed every step" not in page, "the student has only just reached the last task"
     run = LabRun.objects.get()
     assert configmaps(run.cluster) == {"start", "one", "set-up"}
     session = session_of(run.cluster)
