@@ -29,12 +29,14 @@ UNIT_WORDS = {"m": "m|milli[a-z]+", "%": "%|percent|prozent"}
 ABOUT_VERSION = re.compile(r"version|\btag\b|release", re.IGNORECASE)
 START, END = r"(?<![^\W_])(?<![^\W_][-.])", r"(?![^\W_])(?![.-]\d)"
 """A value is not stated as the end of a longer name, or as a part of a longer number."""
+HOST = r"(?:://[\w.:-]+|(?<![\w/.-])[\w-]+(?:\.[\w-]+)+(?::\d+)?)"  # an address states the path after its host
 
 
 def is_stated(value: object, text: str) -> bool:
     """Return whether a text has a value as a word, in any case. A number can be an English or a German word."""
     word = str(value).strip()
-    return re.search(f"{START}(?:{_spellings(word)}){END}", text, re.IGNORECASE) is not None
+    start = f"(?:{START}|{HOST})" if word.startswith("/") else START
+    return re.search(f"{start}(?:{_spellings(word)}){END}", text, re.IGNORECASE) is not None
 
 
 def is_image_stated(image: str, text: str) -> bool:

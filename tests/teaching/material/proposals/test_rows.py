@@ -110,6 +110,12 @@ def test_an_unknown_key_changes_nothing():
             "Route a.example to api.",
             ["/v1"],
         ),
+        (
+            {"routes": {"rules": [{"host": "a.example", "path": "/v1", "service": "api"}]}},
+            "Route `http://a.example/v1` to api.",
+            [],
+        ),
+        ({"file": "/report", "contains": "/log"}, "Write /var/log to /tmp/report.", ["/report", "/log"]),
         (CEL, "", []),
     ],
 )
