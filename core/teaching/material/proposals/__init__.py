@@ -14,7 +14,7 @@ after the solution. Only the first three modules run a cluster or read the datab
     loose_fields           removes free names, Secret values and long texts
     field_weights          tells chosen values from incidental ones
     recorded_step          what the rules read and return
-    rows                   the checkboxes
+    rows, rule_lines       the checkboxes, and the rules that a goal about access shows below its own
     goal_fields            splits a goal into fields, and joins them
     needed_values, stated_values   what a goal needs, and whether a text states it
 

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from core.teaching.exercise_format.declared_goals.values import WILDCARD, comparisons, unescaped
-from core.teaching.material.proposals.goal_fields import Goal, GoalField, leaves
+from core.teaching.material.proposals.goal_fields import Goal, GoalField, is_list_of_mappings, leaves
 from core.teaching.material.proposals.stated_values import is_image_stated, is_stated
 
 REFERENCES = (
@@ -53,7 +53,8 @@ def _needed_by(goal: Goal) -> Iterator[tuple[str, bool]]:
 
 def _is_only_kept(tree: Goal) -> bool:
     """Return whether a value belongs to a rule of `connections` that requires no change."""
-    return any(name in rule for rule in tree["connections"] for name in ("keep", "ignore"))
+    rules = tree["connections"]
+    return is_list_of_mappings(rules) and any(name in rule for rule in rules for name in ("keep", "ignore"))
 
 
 def _chosen_keys(tree: Any, path: tuple[str, ...]) -> list[Any]:

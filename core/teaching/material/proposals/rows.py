@@ -18,14 +18,19 @@ from core.teaching.material.proposals.goal_fields import (
     without_field,
 )
 from core.teaching.material.proposals.needed_values import unstated_values
+from core.teaching.material.proposals.rule_lines import rule_lines
 
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """`unstated` has the values and names that a checked row needs, and that the step's text does not state."""
+    """`unstated` has the values and names that a checked row needs, and that the step's text does not state.
+
+    `details` has the rules that the sentence leaves out.
+    """
 
     key: str
     sentence: str
+    details: list[str]
     is_checked: bool
     can_be_any: bool
     unstated: list[str]
@@ -46,6 +51,7 @@ def rows_of(wants: list[Goal], offered: list[Goal], text: str) -> list[Row]:
             rows[field.key] = Row(
                 key=field.key,
                 sentence=describe(goal if len(fields) == 1 else field.goal),
+                details=rule_lines(field.goal),
                 is_checked=is_checked,
                 can_be_any=is_checked and _can_be_any(field),
                 unstated=unstated_values(field, text) if is_checked else [],

@@ -137,3 +137,42 @@ def test_only_the_first_checked_row_that_names_a_node_warns_about_placement():
     assert warned(offered) == ["The Node worker-1 exists"]
     assert warned([READY, emptied]) == ["There is no Pod"]
     assert warned([READY]) == []
+
+
+@pytest.mark.parametrize(
+    ("goal", "details"),
+    [
+        (
+            {
+                "connections": [
+                    {"allow": {"from": {"labels": {"app": "web"}}, "to": {"workload": "pod/db"}, "ports": ["80/TCP"]}},
+                    {"deny": {"to": {"namespace": "shop"}}},
+                    {"keep": {}},
+                ]
+            },
+            [
+                "Allowed: app=web → pod/db, 80/TCP",
+                "Blocked: anything else → Pods (namespace shop)",
+                "Unchanged: anything else",
+            ],
+        ),
+        (
+            {"routes": {"rules": [{"host": "a.example", "path": "/v1", "service": "api"}, {"ignore": True}]}},
+            ["a.example/v1 → service/api", "Not checked: /"],
+        ),
+        (
+            {
+                "permissions": {
+                    "user": "ci",
+                    "required": [{"verbs": ["get", "list"], "resources": ["pods"], "namespace": "*"}],
+                    "optional": [{"verbs": ["get"], "urls": ["/metrics"]}],
+                }
+            },
+            ["Must have: get, list → pods (all namespaces)", "May have: get → /metrics"],
+        ),
+        ({"connections": [1, {"allow": None}]}, []),
+        (READY, []),
+    ],
+)
+def test_a_row_spells_out_the_rules_that_its_sentence_leaves_out(goal, details):
+    assert rows_of([goal], [], "")[0].details == details
