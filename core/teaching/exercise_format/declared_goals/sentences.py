@@ -51,6 +51,8 @@ BOUNDS = {
 AS_REQUIRED = phrase("The {kind} {name} is as the task requires")
 OBJECTS_AS_REQUIRED = phrase("The cluster's objects are as the task requires")
 COMPONENTS_AS_REQUIRED = phrase("The cluster's components are in the required state")
+DELETED = phrase("The {kind} {name} was deleted")
+ONE_DELETED = phrase("An object of the kind {kind} was deleted")
 INVALID = phrase("This goal is invalid")
 
 
@@ -151,6 +153,9 @@ def _statement(goal: DeclaredGoal, words: Mapping[str, str], manifests: Sequence
         return phrase(
             "The number of ready endpoints of the {kind} {name} is {bound}", **words, bound=_bound(goal.count)
         )
+    if goal.verb == "absent" and goal.once:  # one deletion meets it, although other objects can match
+        is_named = goal.subject.name != ANY
+        return DELETED.format(**words) if is_named else ONE_DELETED.format(kind=words["kind"])
     if goal.subject.name == ANY and goal.verb in ABOUT_ANY_NAME:
         return ABOUT_ANY_NAME[goal.verb].format(kind=words["kind"])
     if goal.verb == "absent" and (goal.has or ANY in goal.subject.name):

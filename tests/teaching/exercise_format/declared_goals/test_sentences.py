@@ -39,6 +39,11 @@ pytestmark = pytest.mark.quick
             "There is no Pod, with nodeName: a",
             "Es gibt kein Objekt vom Typ Pod, mit nodeName: a",
         ),
+        (
+            "{absent: pod/*, once: true}",
+            "At some time in this step: An object of the kind Pod was deleted",
+            "Irgendwann in diesem Schritt: Ein Objekt der Art Pod wurde gelöscht",
+        ),
         ("{uses: cm/a, by: ds/b}", "The DaemonSet b uses the ConfigMap a", "DaemonSet b verwendet ConfigMap a"),
         ("{request: 'http://a', shows: hi}", "Requests to http://a return “hi”", "Anfragen an http://a liefern „hi“"),
         ("{that: 'true', say: Mine}", "Mine", "Mine"),
