@@ -16,6 +16,7 @@ from core.lib.kube.wellknown import SERVICE_NAME
 from core.teaching.expressions.cel_context import CelContext
 from core.teaching.expressions.compiling import STEPS_MAX, Expression, stored_name
 from core.teaching.expressions.expression_mismatch import Scope
+from core.teaching.expressions.functions import added_functions
 from core.teaching.expressions.variables import VARIABLES
 
 SELECTING_MACROS = ("exists", "exists_one", "filter")
@@ -25,7 +26,7 @@ MEASURED_SERVICE = re.compile(r"""\btraffic\[\??['"]([^'"]+)['"]\]""")
 def matching_subjects(expression: Expression, context: CelContext) -> list[str]:
     """Return the objects that its `exists` and `filter` select now, and the Services whose traffic it reads."""
     variables = {name: VARIABLES[name].read(context, expression) for name in expression.names}
-    scope = Scope(PartEvaluator({"connect": lambda *_: []}), variables)
+    scope = Scope(PartEvaluator(added_functions()), variables)
     resources = {row.kind: name for name, row in reversed(context.view.registry.by_name.items())}
     subjects = [f"service/{key}" for key in MEASURED_SERVICE.findall(expression.text)]
     with suppress(StepLimitExceeded, CostLimitExceeded, DuplicateKeyError), counting(StepCounter(limit=STEPS_MAX)):

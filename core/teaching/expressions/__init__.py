@@ -1,6 +1,7 @@
 """The CEL expressions of exercises and demos: their variables, their evaluation, and why one is false.
 
     compiling                        compiling and evaluating an expression
+    functions                        the functions that it can call
     variables, cel_context           the names of the variables, and their values in a run
     recent_traffic, etcd_snapshots   two of those variables
     query_filters                    which entries of `journal` and `history` an expression needs

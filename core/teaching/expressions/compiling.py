@@ -13,6 +13,7 @@ from core.lib.apimachinery.cel.tree import Kind, Node
 from core.lib.apimachinery.steps import spend
 from core.lib.kube.resources import REGISTRY
 from core.lib.language import phrase
+from core.teaching.expressions.functions import SIGNATURES, added_functions
 from core.teaching.expressions.query_filters import QueryFilter, filters_of
 from core.teaching.expressions.variables import VARIABLES
 
@@ -33,7 +34,6 @@ RESOURCES = {name.partition(".")[0]: name for name in reversed(REGISTRY)} | {nam
 """How an expression may name a resource, as kubectl lets one: with its group or without."""
 CUSTOM = re.compile(r"[a-z0-9-]+(\.[a-z0-9-]+){2,}")
 """The name of a custom resource always has its group, which contains a dot. Until it is defined, it has no objects."""
-FUNCTIONS = {"connect": "string, string -> list(string)"}
 MAPS = ("objects", "parts", "roles", "answers")
 
 
@@ -115,7 +115,9 @@ class Expression:
         problem = OVER_BUDGET
         if entries < self._too_many_entries.get(run, inf):
             try:
-                return self.program.evaluate(values, {"connect": counted_connect}, STEPS_MAX + ENTRY_STEPS * entries)
+                return self.program.evaluate(
+                    values, added_functions(counted_connect), STEPS_MAX + ENTRY_STEPS * entries
+                )
             except CostLimitExceeded:
                 if run is not None:
                     self._too_many_entries[run] = entries
@@ -136,7 +138,7 @@ def stored_name(name: str) -> str:
 @lru_cache(512)
 def _compile(text: str) -> StandardProgram:
     try:
-        return StandardProgram(text, {name: variable.type for name, variable in VARIABLES.items()}, FUNCTIONS)
+        return StandardProgram(text, {name: variable.type for name, variable in VARIABLES.items()}, SIGNATURES)
     except CompileError as error:
         at, message = error.issues[0]
         column = max(at, 0) - text.rfind("\n", 0, max(at, 0))

@@ -16,6 +16,7 @@ from core.lib.apimachinery.cel.values import Opaque, Optional
 from core.lib.apimachinery.steps import StepCounter, StepLimitExceeded, counting
 from core.lib.kube.objects import Obj
 from core.teaching.expressions.expression_text import name_of, source_text, value_text
+from core.teaching.expressions.functions import added_functions
 from core.teaching.expressions.mismatch import Mismatch, excerpt
 
 STEPS_MAX = 300_000
@@ -86,7 +87,7 @@ def explain(tree: Node, variables: Mapping[str, Any], connect: Callable[..., Any
     """Explain an expression that is not true. Return None if that takes too long."""
     try:
         with counting(StepCounter(limit=STEPS_MAX)):
-            return _explain(tree, Scope(PartEvaluator({"connect": connect}), variables))
+            return _explain(tree, Scope(PartEvaluator(added_functions(connect)), variables))
     except StepLimitExceeded, CostLimitExceeded, DuplicateKeyError, RecursionError:
         return None
 

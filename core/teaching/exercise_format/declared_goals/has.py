@@ -157,8 +157,8 @@ def _of_text(field: Field, text: str) -> str:
         return values.image_condition(access, text)
     if name == "mountPath":
         return values.mount_path_condition(access, text)
-    if name == "schedule":  # its `*` belongs to the cron format
-        return f"{access} == {literal(values.unescaped(text))}"
+    if name == "schedule":
+        return values.schedule_condition(access, text)
     if field.schema.get("format") == "byte" and not _is_base64(text):
         raise BadValue("""must be base64, or "*"; for a Secret, write the text under stringData""")
     return values.text_condition(access, text)

@@ -120,6 +120,12 @@ def mount_path_condition(field: str, text: str) -> str:
     return any_of(text_condition(field, text), _matches(field, pattern))
 
 
+def schedule_condition(field: str, text: str) -> str:
+    """Accept any schedule with the same times. Its `*` belongs to the cron format."""
+    schedule = literal(unescaped(text))
+    return any_of(f"{field} == {schedule}", f"sameSchedule({field}, {schedule})")
+
+
 def _number(text: str, is_whole: bool) -> str:
     if re.fullmatch(r"-?\d{1,19}", text, re.ASCII) and abs(int(text)) <= INT64_MAX:
         return str(int(text))

@@ -14,6 +14,7 @@ from core.lib.apimachinery.steps import StepCounter, StepLimitExceeded, counting
 from core.lib.kube.objects import Obj, is_deleting
 from core.lib.language import noted
 from core.teaching.expressions.expression_mismatch import EXPECTED, MIRRORED, STEPS_MAX, Scope
+from core.teaching.expressions.functions import added_functions
 from core.teaching.expressions.mismatch import excerpt
 from core.teaching.goals.advice.spelling import is_misspelling, meant_choices
 from core.teaching.goals.advice.targets import operands, resource_of
@@ -65,9 +66,7 @@ def difference(
     tree: Node, variables: Mapping[str, Any], is_changed: Callable[[Obj], bool], *, is_generated: bool = False
 ) -> Difference:
     """Compare the first false operand that reads only `variables`. `is_changed` recognizes the student's objects."""
-    search = Search(
-        Scope(PartEvaluator({"connect": lambda *ends: []}), variables), is_changed, is_generated=is_generated
-    )
+    search = Search(Scope(PartEvaluator(added_functions()), variables), is_changed, is_generated=is_generated)
     try:
         with counting(StepCounter(limit=STEPS_MAX)):
             for node in operands(tree):

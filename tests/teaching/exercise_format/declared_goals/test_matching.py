@@ -124,6 +124,21 @@ def test_schedule_has_no_wildcard():
     assert not is_met(goal, named(spec={"schedule": "0 3 * * *"}))
 
 
+@pytest.mark.parametrize(
+    ("required", "same", "other"),
+    [
+        ("*/5 * * * *", "0-59/5 * * * *", "5 * * * *"),
+        ("0 0 * * *", "@daily", "@hourly"),
+        ("0 3 * * 1-5", "00 03 * * MON-FRI", "0 3 * * 1-6"),
+        ("nightly", "nightly", "never"),
+    ],
+)
+def test_schedule_matches_in_any_spelling(required, same, other):
+    goal = {"exists": "cj/web", "has": {"spec": {"schedule": required}}}
+    assert is_met(goal, named(spec={"schedule": same}))
+    assert is_met(goal, named(spec={"schedule": other})) is False
+
+
 def test_string_data_of_a_secret_is_found_in_its_data():
     goal = {"exists": "secret/web", "has": {"stringData": {"user": "admin", "password": "*"}}}
     assert is_met(goal, named(data={"user": "YWRtaW4=", "password": "eA=="}))
