@@ -67,6 +67,9 @@ def _split(granted: set[Permission], text: str) -> tuple[set[Permission], set[Pe
     """Whoever can list objects can see all that `get` and `watch` show, so honest solutions differ in these."""
     lists = [each for each in granted if each.verb == "list"]
     implied = {each._replace(verb=verb) for each in lists for verb in ("get", "watch")}
+    names_verbs = is_stated("get", text) and is_stated("list", text)
+    if names_verbs:
+        implied &= granted
     spare = {verb for verb in ("get", "watch") if not is_stated(verb, text)}
     if not is_stated("list", text):  # "read" needs both `get` and `list`
         spare.discard("get")

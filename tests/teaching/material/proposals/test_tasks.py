@@ -319,6 +319,12 @@ TASKS = {
             "kubectl create rolebinding reader --clusterrole=view --serviceaccount=default:robot",
         ),
     ),
+    "named verbs": Task(
+        "Let the ServiceAccount robot get and list Pods, and nothing else.",
+        role("reader", "get,list") + binding("reader"),
+        (role("pods", "list,get") + binding("pods"),),
+        (role("reader", "get,list,watch") + binding("reader"),),
+    ),
     "unbound Role": Task(
         "Create the Role reader, which can get and list Pods.",
         role("reader", "get,list"),
