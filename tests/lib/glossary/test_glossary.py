@@ -99,6 +99,7 @@ def test_only_a_shipped_lab_must_mention_its_concepts(tmp_path, monkeypatch):
     call_command("lab", "check", str(folder), stdout=io.StringIO())
 
     monkeypatch.setattr(lab_command, "CATALOGUE", tmp_path)
+    monkeypatch.setattr("core.teaching.authoring.checking.CATALOGUE", tmp_path)
     with pytest.raises(CommandError):
         call_command("lab", "check", "mine", stdout=(output := io.StringIO()))
     assert re.findall(r"the concept '(.*?)'", output.getvalue()) == ["term", "quorum"]

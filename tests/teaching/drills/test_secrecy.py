@@ -64,7 +64,6 @@ WITHOUT_CLUSTER_STATE = {
         "resilience-cancel",
         "resilience-delete",
         "resilience-open",
-        "resilience-drill",
         "resilience-file",
         "resilience-replay",
     ),

@@ -602,6 +602,25 @@ def test_staff_of_an_upload(visit: Visit, album_machine: Machine) -> None:
 
 
 @pytest.mark.soak
+@pytest.mark.parametrize("look", ["laptop", "screen"])
+def test_the_editor_of_each_kind(visit: Visit, look: str) -> None:
+    teacher = visit(look)
+    for kind in ("drill", "demo", "lab"):
+        teacher.page.goto("own-labs/")
+        teacher.press(f"[name=kind][value={kind}]", "#open-card")
+        expect(teacher.page.locator("#menu > summary")).to_be_in_viewport(ratio=1)  # a script folds the top bar
+        teacher.judge("material/editor/page.html")
+        teacher.press("#parts .entry", "#select-card")
+        teacher.judge(f"the first part of a {kind}", "#lab")
+    for part_kind in ("predict", "act"):
+        entries = teacher.page.locator("#parts .entries > li")
+        count = entries.count()
+        teacher.page.click(f"#add-{part_kind}")
+        expect(entries).to_have_count(count + 1)
+        teacher.judge(f"a step of the kind {part_kind}", "#lab")
+
+
+@pytest.mark.soak
 def test_a_refused_draft(visit: Visit) -> None:
     teacher = visit("laptop")
     teacher.page.goto("own-labs/")
