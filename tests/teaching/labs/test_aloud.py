@@ -50,7 +50,7 @@ def check(page: Page) -> None:
 def test_axe_finds_nothing_in_a_resilience_step(empty_machine: Machine, browser: Browser) -> None:
     page = browser.new_page(viewport={"width": 1280, "height": 800}, reduced_motion="reduce")
     page.goto(f"http://127.0.0.1:{empty_machine.port}/drills/")
-    page.locator("#lab-your-own-application button").click()
+    page.locator("#lab-your-own-application button.button").click()
     page.locator("#lab-on").click()
     expect(page.locator("#experiment")).to_contain_text("Outage limit")
     assert not Axe().run(page, "#lab").response["violations"]

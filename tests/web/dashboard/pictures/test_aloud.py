@@ -705,7 +705,7 @@ def test_an_exam_a_debrief_and_a_game_day(visit: Visit) -> None:
     phone.judge("the column of a debrief", "#lab")
 
     one.page.goto("drills/")
-    one.press("#lab-losing-a-node button", "#lab-on")
+    one.press("#lab-losing-a-node button.button", "#lab-on")
     one.press("#lab-on", "#start-experiment")
     one.page.click("#start-experiment")
     one.page.click("#skip-experiment")
