@@ -11,7 +11,7 @@ outlets:
     code: [core.teaching.links, core.teaching.placeholders]
   saved_demo:
     routes: [material-download]
-    code: [core.teaching.history_scripts]
+    code: [core.teaching.history_scripts, core.teaching.material.finding_drill, core.teaching.material.proposals]
   read_only_view:
     routes: [stage, snapshot, replay, text, inspect-subject]
     alike: [shared, shared-page, embed, embed-page]
