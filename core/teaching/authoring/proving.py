@@ -14,7 +14,7 @@ from core.teaching.kinds import LAB, paths_of
 from core.teaching.parsing.problems import Problems
 from core.teaching.scripts.proof import Note, Proof
 
-KIND = "proofs"  # of the job for which somebody waits
+KIND = "proofs"  # of the job for which a request or a command waits
 STOPPED = f"the run crashed or used more than {PROOFS_CPU_MAX} s of processor time; shorten its `run` commands"
 TOO_COSTLY = phrase("The proof has crashed, or needs too much processor time. Shorten the waits in the solution.")
 

@@ -64,7 +64,7 @@ def _forbidden(rules: list[Obj]) -> Iterator[Obj]:
 
 
 def _split(granted: set[Permission], text: str) -> tuple[set[Permission], set[Permission]]:
-    """Whoever can list objects can see all that `get` and `watch` show, so honest solutions differ in these."""
+    """A user who can list objects can see all that `get` and `watch` show, so honest solutions differ in these."""
     lists = [each for each in granted if each.verb == "list"]
     implied = {each._replace(verb=verb) for each in lists for verb in ("get", "watch")}
     names_verbs = is_stated("get", text) and is_stated("list", text)
