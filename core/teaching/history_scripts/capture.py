@@ -15,7 +15,7 @@ from core.lib.kube.objects import Obj, controller_of, is_deleting
 from core.lib.language import noted
 from core.linux.kernel.encoding import to_text
 from core.linux.network.objects import ListedObjects
-from core.models import ProxyMode
+from core.models import ImageRecord, ProxyMode
 from core.simulator.engine.creation.clusters import REPLACEABLE_KINDS
 from core.simulator.engine.lifecycle.checkpoint import Checkpoint
 from core.simulator.engine.lifecycle.shape import workers_with_range
@@ -49,6 +49,8 @@ LAST_KINDS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Job", "Cr
 
 NO_RELEASES = noted("Helm’s records of its releases")
 NO_FILE = noted("The change to {path} on {node}")
+NO_IMAGES = noted("The images that you have built")
+NO_VOLUME_FILES = noted("The files in persistent volumes")
 NO_CHAOS = noted("The experiments of Chaos Mesh")
 
 
@@ -97,10 +99,19 @@ def capture(state: Checkpoint) -> Capture:
             _add_object(found, cluster, obj, objects.manifest(obj, keeps_address=False))
         if any(secret.get("type") == HELM_RELEASE for secret in cluster.all("secrets")):
             found.omitted.append(NO_RELEASES)
+        found.omitted += _missing_content(cluster)
         found.setup += node_files.shared_file_commands(cluster)
         found.setup += terminations(cluster, new_parts)
         _add_faults(found, cluster, [line for obj in own.values() for line in _without_running_pods(cluster, obj)])
     return found
+
+
+def _missing_content(cluster: VirtualCluster) -> Iterator[str]:
+    """A manifest names an image or a claim, but does not have its content."""
+    if ImageRecord.objects.filter(cluster=cluster.cluster).exists():
+        yield NO_IMAGES
+    if cluster.all("persistentvolumes"):
+        yield NO_VOLUME_FILES
 
 
 def shape_of(cluster: VirtualCluster) -> Capture:

@@ -129,6 +129,18 @@ def test_the_author_learns_what_a_placeholder_cannot_replace(rf):
     assert [note.partition(" in ")[0] for note in start.omitted] == ["Not included: The content of config"]
 
 
+def test_the_author_learns_that_built_images_and_volumes_lose_their_content():
+    volume = "{capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /data}}"
+    script = f"""\
+> echo FROM nginx > Dockerfile; docker build -t mine:1 .
+> echo '{{apiVersion: v1, kind: PersistentVolume, metadata: {{name: data}}, spec: {volume}}}' > volume.yaml
+> sed -i '1i # A volume' volume.yaml; kubectl apply -f volume.yaml
+"""
+    with cluster_after(script, members=1, workers=1) as cluster:
+        start = describe_start(cluster.state(), FILTER)
+    assert start.omitted == ["The images that you have built", "The files in persistent volumes"]
+
+
 def test_a_hidden_fault_is_not_captured(rf, monkeypatch):
     monkeypatch.setattr("core.teaching.history_scripts.jobs.hidden_in", lambda cluster: {"scheduler": "stopped"})
     with pytest.raises(Refused, match="hides a fault"):
