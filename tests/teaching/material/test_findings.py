@@ -63,6 +63,8 @@ def test_the_draft_has_the_fault_and_the_fix_and_no_secret(client):
         (MANIFEST, "crash", "one-replica"),
         (MANIFEST, "rollout", "no-pre-stop"),
         (MANIFEST, "bad-release", "no-readiness-probe"),
+        (PAIR, "node", "no-spreading"),
+        (PAIR, "drain", "no-budget"),
         (PAIR + BLOCKING, "drain", "blocking-budget"),
     ],
     ids=lambda value: value if isinstance(value, str) else "",
