@@ -1,6 +1,5 @@
 """Decides when `settle` ends: a script's commands have had their effect, or the cluster is visibly stuck."""
 
-import re
 from collections.abc import Iterator
 
 from django.db.models import Max
@@ -26,11 +25,10 @@ from core.lib.kube.podsummary import summary
 from core.lib.kube.times import parse_timestamp
 from core.simulator.engine.history.checkpoints import PAST, REST, writes_after
 from core.teaching.expressions.cel_context import Mark
+from core.teaching.scripts.script import UNRECORDED
 
 SETTLE_MAX = 120  # cluster seconds
 AUTOSCALER_DELAY = 45  # seconds for a whole window of metrics, and the autoscaler's next check
-UNRECORDED = re.compile(r"\b(exec|debug|cp|ssh|scp|curl|kill)\b")
-"""These commands can change a container or a node without a write. A node journals `kill pod/…` only later."""
 BEFORE_BACK_OFF = ("ErrImagePull", "Error", "Completed")
 
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from functools import partial
+from typing import TYPE_CHECKING
 
 from core.analysis.readmodel.cluster_view import ClusterView
 from core.journal.events import Continued
@@ -24,7 +25,9 @@ from core.teaching.scripts.virtual_cluster import START, ScriptFailed, VirtualCl
 from core.terminal.kubectl.manifest.resources import requests_for
 from core.terminal.workstation.history import HISTORY
 from core.terminal.workstation.shell_result import ShellResult
-from core.terminal.workstation.virtual_shell import VirtualShell
+
+if TYPE_CHECKING:
+    from core.terminal.workstation.virtual_shell import VirtualShell
 
 SEED = 1
 NODES_READY, READING = 1.0, 60.0  # virtual seconds before and after the lab's objects are created
@@ -90,6 +93,8 @@ class Player(ActionContext):
     """Opens the first step of a lab on `cluster`. Call `close` afterward."""
 
     def __init__(self, lab: Lab, cluster: VirtualCluster) -> None:
+        from core.terminal.workstation.virtual_shell import VirtualShell  # its kubectl would delay the start
+
         super().__init__(cluster, mark(cluster.look()), {})
         self.lab, self.cluster = lab, cluster
         self._session = VirtualSession(lab, cluster)
