@@ -16,7 +16,15 @@ from core.teaching.exams import early_checks, ending, plans
 from core.teaching.exams.formats import FORMATS
 from core.teaching.exercise_format.loading.registry import lab_named
 from tests.support.teaching.classroom.assignments import Assigned
-from tests.support.teaching.classroom.exam_tasks import TASK, choose, create_service, results, upload_task, write_answer
+from tests.support.teaching.classroom.exam_tasks import (
+    TASK,
+    choose,
+    create_service,
+    results,
+    short_scripts,
+    upload_task,
+    write_answer,
+)
 from tests.support.teaching.classroom.staff import login, shared
 from tests.support.teaching.labs.drills.exams import outcomes
 from tests.support.teaching.labs.drills.runs import NAME
@@ -54,7 +62,7 @@ def test_a_private_task_is_pinned_and_a_started_exam_is_fixed():
 def test_a_task_that_needs_a_button_or_a_missing_program_cannot_be_chosen(settings):
     settings.HELM = ""
     work = Assigned("exam/cka")
-    upload_task(work.teacher, {"unseen/scripts.txt": BUTTON_REPAIR})
+    upload_task(work.teacher, {"unseen/scripts.txt": f"{short_scripts()}> kill scheduler\n> restart scheduler\n"})
     for name, why in (
         ("unseen", "its repair needs a fault button"),
         ("install-a-helm-chart", "this exercise requires Helm"),

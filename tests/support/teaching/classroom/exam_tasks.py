@@ -19,9 +19,18 @@ def choose(work, *names, minutes=""):
     return work.teacher.post(url, {"task": names, "minutes": minutes}, follow=True).text
 
 
+def short_scripts():
+    """Return the task's set-up and first repair. An upload plays every section."""
+    text = (next(DRILLS.glob(f"*{TASK}")) / "scripts.txt").read_text()
+    return "\n== ".join(text.split("\n== ")[:2])
+
+
 def upload_task(browser, changes=None):
     files = {f"unseen/{path.name}": path.read_text() for path in next(DRILLS.glob(f"*{TASK}")).iterdir()}
-    assert upload(browser, files | (changes or {})).status_code == 302
+    files["unseen/scripts.txt"] = short_scripts()
+    response = upload(browser, files | (changes or {}))
+    assert response.status_code == 302
+    browser.get(response.url)  # which shows the upload's messages
 
 
 def write_answer(text):
