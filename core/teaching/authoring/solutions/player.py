@@ -59,6 +59,8 @@ class VirtualSession(LabSession):
         if self.step.setup is None:
             super()._begin()
             return
+        if self.step.setup.is_implicit and self.record(self.step):  # the application has started
+            return
         play_setup(self._cluster, self.step.setup, is_first=not self.run.steps)
         self.refresh()
         self._open(Record(mark(self.cluster_view)))
