@@ -1,6 +1,7 @@
 """The `run` and `request` goals of a lab's step."""
 
 import io
+from collections.abc import Iterator
 from unittest.mock import patch
 
 import pytest
@@ -93,7 +94,8 @@ def queue(monkeypatch):
 
     def results(_, request):
         function, *arguments = request()
-        return [function(*arguments)]
+        result = function(*arguments)
+        return list(result) if isinstance(result, Iterator) else [result]
 
     monkeypatch.setattr(checks, "submit", lambda _, check, **options: waiting.append(check))
     monkeypatch.setattr(checks, "position", lambda _: 0 if waiting else None)
