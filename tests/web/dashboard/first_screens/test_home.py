@@ -59,7 +59,7 @@ def test_teach_offers_only_what_the_visitor_may_do(client: Client, settings) -> 
     def offered() -> list[str]:
         return links_of(parse(client.get("/").text).by_id("way-teach"))
 
-    assert offered() == ["/demos/", "/class/", "/join/"]
+    assert offered() == ["/demos/", "/own-labs/", "/class/", "/join/"]
     settings.IS_SHARED = True
     client.force_login(User.objects.create_user("ada"))
     assert offered() == ["/demos/", "/join/"]
