@@ -26,7 +26,7 @@ from core.teaching.history_scripts.shell_names import LiteralNames
 from core.teaching.history_scripts.typed_commands import EDITOR, OBJECT_EDITOR, Typed, Workstation
 from core.teaching.history_scripts.user_objects import UserObjects, is_generated_secret
 from core.teaching.history_scripts.writes import WriteCommands
-from core.teaching.scripts.script import UNRECORDED
+from core.teaching.scripts.scenario import UNRECORDED
 
 KINDS = (Intervened.kind, DrainChanged.kind, ClockSet.kind)
 ONLY_READS = re.compile(rf"{READERS}\b[^;&|$`]*(\| *{READERS}\b[^;&|$`]*)*")

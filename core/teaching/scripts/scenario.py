@@ -10,9 +10,13 @@ Tests are written in it (`tests/e2e/scenarios`), the solutions of labs, and what
 commands there are is for whoever plays it to say.
 """
 
+import re
 from dataclasses import dataclass
 
 from core.teaching.parsing.here_documents import HERE_DOCUMENT
+
+UNRECORDED = re.compile(r"\b(exec|debug|cp|ssh|scp|curl|kill)\b")
+"""These commands can change a container or a node without a write. A node journals `kill pod/…` only later."""
 
 
 @dataclass(slots=True)

@@ -1,6 +1,5 @@
 """Parses the scripts of set-ups, solutions, repairs and designs. `virtual_cluster.py` runs them."""
 
-import re
 from dataclasses import dataclass, replace
 
 from core.teaching.parsing.problems import BadLab, Problems
@@ -9,8 +8,6 @@ from core.teaching.scripts.scenario import Exchange, parse, with_marked_input, w
 
 ACTIONS = frozenset(WORDS.keys() - {"$", "file"})
 """The first words of the commands that do not run in the shell."""
-UNRECORDED = re.compile(r"\b(exec|debug|cp|ssh|scp|curl|kill)\b")
-"""These commands can change a container or a node without a write. A node journals `kill pod/…` only later."""
 NO_COMMAND = "expected a command that starts with `> `"
 
 

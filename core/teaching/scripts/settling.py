@@ -25,7 +25,7 @@ from core.lib.kube.podsummary import summary
 from core.lib.kube.times import parse_timestamp
 from core.simulator.engine.history.checkpoints import PAST, REST, writes_after
 from core.teaching.expressions.cel_context import Mark
-from core.teaching.scripts.script import UNRECORDED
+from core.teaching.scripts.scenario import UNRECORDED
 
 SETTLE_MAX = 120  # cluster seconds
 AUTOSCALER_DELAY = 45  # seconds for a whole window of metrics, and the autoscaler's next check
