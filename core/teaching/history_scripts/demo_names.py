@@ -22,10 +22,10 @@ def replace_names(scene: Scene, view: ClusterView, variables: dict[str, str]) ->
     for name, prefix, choices, placeholder in _candidates(scene.command, view):
         if name in tokens and name not in variables:
             taken = [f"answers.{each}" for each in variables.values() if each.startswith(prefix)]
-            if prefix == "mynode":
-                choices = f"({choices}.filter(x, x == '{name}') + {choices})"
-            if taken:
-                choices = f"({choices}.filter(x, !(x in [{', '.join(taken)}])) + {choices})"
+            is_free = [f"!(x in [{', '.join(taken)}])"] if taken else []
+            is_same = [" && ".join([f"x == '{name}'", *is_free])] if prefix == "mynode" else []
+            if preferred := [f"{choices}.filter(x, {condition})" for condition in (*is_same, *is_free)]:
+                choices = f"({' + '.join([*preferred, choices])})"  # nested filters would exceed the length limit
             variables[name] = prefix + str(len(taken) or "").translate(LETTERS)
             scene.before.append(f"let {variables[name]} = {choices}[0]")
             scene.fallbacks[scene.before[-1]] = [f"let {variables[name]} = '{name}'"]
